@@ -146,7 +146,7 @@
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <ecj.version>3.47.0</ecj.version>
-    <google-java-format.version>1.35.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <junit.version>6.1.3</junit.version>
     <protobuf.version>4.37.1</protobuf.version>
     <sqlite.version>3.55.0.0</sqlite.version>

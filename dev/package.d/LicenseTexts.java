@@ -144,11 +144,10 @@ final class LicenseTexts {
     /** Drops the folders of files. Texts whose names are then equal are joined. */
     private static Map<String, String> byName(Map<String, String> files) {
         var texts = new TreeMap<String, String>();
-        files.forEach(
-                (path, text) -> {
-                    var name = path.substring(path.lastIndexOf('/') + 1);
-                    texts.merge(name, text, (first, second) -> first + "\n\n" + second);
-                });
+        files.forEach((path, text) -> {
+            var name = path.substring(path.lastIndexOf('/') + 1);
+            texts.merge(name, text, (first, second) -> first + "\n\n" + second);
+        });
         return texts;
     }
 

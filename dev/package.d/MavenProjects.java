@@ -116,13 +116,12 @@ final class MavenProjects {
     private List<String> scripts() throws IOException {
         var pom = Xml.read(build.source("framework/management/pom.xml"));
         return Xml.find(pom, "//artifactItem").stream()
-                .map(
-                        item ->
-                                String.join(
-                                        ":",
-                                        Xml.text(item, "groupId"),
-                                        Xml.text(item, "artifactId"),
-                                        Xml.text(item, "version")))
+                .map(item ->
+                        String.join(
+                                ":",
+                                Xml.text(item, "groupId"),
+                                Xml.text(item, "artifactId"),
+                                Xml.text(item, "version")))
                 .map(library -> dependency(library, ALONE))
                 .toList();
     }

@@ -21,19 +21,18 @@ public final class Channels implements Chat {
     // region: channel
     @Override
     public Source<Event> channel(int channel, String name, Source<Message> messages) {
-        return Source.from(
-                sink -> {
-                    var inbox = enter(channel);
-                    Thread.startVirtualThread(() -> listen(channel, name, messages, inbox));
-                    try {
-                        for (var event = inbox.take(); event != LEFT; event = inbox.take()) {
-                            sink.put(event);
-                        }
-                    } finally {
-                        leave(channel, inbox);
-                        tell(channel, new Event(name, "has left"));
-                    }
-                });
+        return Source.from(sink -> {
+            var inbox = enter(channel);
+            Thread.startVirtualThread(() -> listen(channel, name, messages, inbox));
+            try {
+                for (var event = inbox.take(); event != LEFT; event = inbox.take()) {
+                    sink.put(event);
+                }
+            } finally {
+                leave(channel, inbox);
+                tell(channel, new Event(name, "has left"));
+            }
+        });
     }
 
     private void listen(

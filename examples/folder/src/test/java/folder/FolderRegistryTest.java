@@ -86,10 +86,8 @@ class FolderRegistryTest {
             assertThatThrownBy(() -> registry.lookup("usersvc"))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining(folder.toString());
-            advanceUntil(
-                    () ->
-                            registry.workers().stream()
-                                    .allMatch(each -> each.failingSince().isPresent()));
+            advanceUntil(() ->
+                    registry.workers().stream().allMatch(each -> each.failingSince().isPresent()));
 
             Files.move(tempDir.resolve("away"), folder);
             var moved = new Node("b", "http://127.0.0.1:6061", Map.of());
@@ -105,12 +103,11 @@ class FolderRegistryTest {
     /** Advances the clock in small steps, and only while the renewal and the watch both sleep. */
     private void advanceUntil(Eventually.Condition<InterruptedException> condition)
             throws InterruptedException {
-        eventually(
-                () -> {
-                    ticker.awaitSleepers(2);
-                    ticker.advance(Duration.ofMillis(100));
-                    return condition.holds();
-                });
+        eventually(() -> {
+            ticker.awaitSleepers(2);
+            ticker.advance(Duration.ofMillis(100));
+            return condition.holds();
+        });
     }
 
     @Test

@@ -63,22 +63,20 @@ class KilledPartsTest {
         start(Shelves.class, FreePort.find());
 
         var calls = new ArrayList<>(List.of(cluster.begin(front + "/books/7")));
-        eventually(
-                () -> {
-                    var isDone = calls.getLast().isDone();
-                    var isHeld = doomed.log().contains(Shelves.HOLDING);
-                    if (isDone && !isHeld) {
-                        calls.add(cluster.begin(front + "/books/7"));
-                    }
-                    return isHeld;
-                });
+        eventually(() -> {
+            var isDone = calls.getLast().isDone();
+            var isHeld = doomed.log().contains(Shelves.HOLDING);
+            if (isDone && !isHeld) {
+                calls.add(cluster.begin(front + "/books/7"));
+            }
+            return isHeld;
+        });
         doomed.kill();
 
         assertThat(calls)
-                .allSatisfy(
-                        call ->
-                                assertThat(call.orTimeout(1, TimeUnit.MINUTES).join().body())
-                                        .isEqualTo(EMMA));
+                .allSatisfy(call ->
+                        assertThat(call.orTimeout(1, TimeUnit.MINUTES).join().body())
+                                .isEqualTo(EMMA));
     }
 
     @Test

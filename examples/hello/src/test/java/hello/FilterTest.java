@@ -81,12 +81,11 @@ class FilterTest {
                                     Map.of(),
                                     Path.of("no-such-folder")))) {
                 // region: call
-                caller.callFilter(
-                        (attempt, next) -> {
-                            attempt.header("X-Channel", "Web");
-                            next.run();
-                            calls.add(attempt.method() + " " + attempt.status());
-                        });
+                caller.callFilter((attempt, next) -> {
+                    attempt.header("X-Channel", "Web");
+                    next.run();
+                    calls.add(attempt.method() + " " + attempt.status());
+                });
                 // endregion
                 var hello = HelloServiceClient.of(caller);
 

@@ -73,10 +73,8 @@ class FootprintTest {
         // The service loader creates the entry points, and the JVM loads types to verify
         // signatures.
         assertThat(classes)
-                .filteredOn(
-                        name ->
-                                name.matches(
-                                        "(security|gossip|mdns|jobs?|(http.)?broker|system)\\..*"))
+                .filteredOn(name ->
+                        name.matches("(security|gossip|mdns|jobs?|(http.)?broker|system)\\..*"))
                 .containsOnly(
                         "broker.Broker",
                         "broker.SubscriptionOptions",

@@ -44,15 +44,14 @@ public final class Cluster implements AutoCloseable {
     /** Calls until {@code count} different nodes have responded, and returns them. */
     public static List<String> nodes(int count, Supplier<String> call) {
         var found = new TreeSet<String>();
-        eventually(
-                () -> {
-                    try {
-                        found.add(call.get());
-                    } catch (Unreachable notYet) {
-                        return false;
-                    }
-                    return found.size() == count;
-                });
+        eventually(() -> {
+            try {
+                found.add(call.get());
+            } catch (Unreachable notYet) {
+                return false;
+            }
+            return found.size() == count;
+        });
         return List.copyOf(found);
     }
 

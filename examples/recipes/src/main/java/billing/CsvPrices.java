@@ -67,11 +67,9 @@ record CsvPrices(List<Price> prices) implements PriceFiles {
                     read.add(PriceJson.readTexts(cells));
                 } catch (Fault invalid) {
                     invalid.problems()
-                            .forEach(
-                                    it ->
-                                            problems.add(
-                                                    new Problem(
-                                                            line + ": " + it.name(), it.detail())));
+                            .forEach(it ->
+                                    problems.add(
+                                            new Problem(line + ": " + it.name(), it.detail())));
                 }
             }
         } catch (IOException | UncheckedIOException | IllegalArgumentException malformed) {

@@ -15,10 +15,9 @@ record StoredInvoices(InvoiceDao invoices) implements InvoiceService {
     public Invoice getInvoice(InvoiceId id) {
         // region: fault
         return invoices.get(id)
-                .orElseThrow(
-                        () ->
-                                new Fault(404, "invoice.unknown", "There is no such invoice.")
-                                        .with("id", id.value().toString()));
+                .orElseThrow(() ->
+                        new Fault(404, "invoice.unknown", "There is no such invoice.")
+                                .with("id", id.value().toString()));
         // endregion
     }
 }

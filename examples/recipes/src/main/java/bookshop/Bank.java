@@ -16,11 +16,10 @@ final class Bank {
 
     // region: transfer
     void transfer(String from, String to, long cents) {
-        database.transaction(
-                () -> {
-                    add(to, cents);
-                    add(from, -cents);
-                });
+        database.transaction(() -> {
+            add(to, cents);
+            add(from, -cents);
+        });
     }
 
     private void add(String owner, long cents) {

@@ -16,16 +16,10 @@ public final class AuditTrail {
         var trail = AuditEntryDao.of(database);
         app.use(Inbox.of(database));
         app.subscribe(
-                OrderEventsTopics.onChanged(
-                                order ->
-                                        trail.insert(
-                                                new AuditEntry(
-                                                        0,
-                                                        null,
-                                                        order.id(),
-                                                        order.status(),
-                                                        null,
-                                                        null)))
+                OrderEventsTopics.onChanged(order ->
+                                trail.insert(
+                                        new AuditEntry(
+                                                0, null, order.id(), order.status(), null, null)))
                         .queue("audit")
                         .once());
         // endregion

@@ -46,13 +46,12 @@ public final class StoredOrders implements Orders {
     // region: place
     @Override
     public Order place(NewOrder wanted) {
-        return database.transaction(
-                () -> {
-                    var order = orders.insert(OrderRow.of(wanted.product())).toOrder();
-                    events.changed(order);
-                    later.overdue(order);
-                    return order;
-                });
+        return database.transaction(() -> {
+            var order = orders.insert(OrderRow.of(wanted.product())).toOrder();
+            events.changed(order);
+            later.overdue(order);
+            return order;
+        });
     }
 
     // endregion
@@ -84,15 +83,14 @@ public final class StoredOrders implements Orders {
 
     /** The first of payment and timeout decides; returns the status that the order then has. */
     private Status end(Order order, Status status) {
-        return database.transaction(
-                () -> {
-                    var row = orders.lock(order.id()).orElseThrow();
-                    if (row.status() != Status.PLACED) {
-                        return row.status();
-                    }
-                    events.changed(orders.update(row.with(status)).orElseThrow().toOrder());
-                    return status;
-                });
+        return database.transaction(() -> {
+            var row = orders.lock(order.id()).orElseThrow();
+            if (row.status() != Status.PLACED) {
+                return row.status();
+            }
+            events.changed(orders.update(row.with(status)).orElseThrow().toOrder());
+            return status;
+        });
     }
     // endregion
 }

@@ -162,10 +162,8 @@ class BillingTest {
         assertThatExceptionOfType(Fault.class)
                 .isThrownBy(() -> webhooks.paid("a", now, signer.sign("b", now, body), body));
         assertThatExceptionOfType(Fault.class)
-                .isThrownBy(
-                        () ->
-                                webhooks.paid(
-                                        "a", now - 900, signer.sign("a", now - 900, body), body));
+                .isThrownBy(() ->
+                        webhooks.paid("a", now - 900, signer.sign("a", now - 900, body), body));
         webhooks.paid("a", now, "v1,old " + signer.sign("a", now, body), body);
 
         assertThat(payments).containsExactly(PAYMENT);

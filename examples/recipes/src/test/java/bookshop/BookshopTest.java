@@ -211,31 +211,28 @@ class BookshopTest {
         accounts.insert(new Account("bonus", 0));
         var bank = new Bank(database);
         // region: nested
-        database.transaction(
-                () -> {
-                    accounts.insert(new Account("Eve", 0));
-                    try {
-                        bank.transfer("bonus", "Eve", 500); // a transaction of its own
-                    } catch (Fault noBonusLeft) {
-                        // Only the transfer is rolled back. Eve keeps her account.
-                    }
-                });
+        database.transaction(() -> {
+            accounts.insert(new Account("Eve", 0));
+            try {
+                bank.transfer("bonus", "Eve", 500); // a transaction of its own
+            } catch (Fault noBonusLeft) {
+                // Only the transfer is rolled back. Eve keeps her account.
+            }
+        });
         // endregion
         // region: after
-        database.transaction(
-                () -> {
-                    accounts.delete("bonus");
-                    database.afterCommit(() -> evictFromCache("bonus"));
-                });
+        database.transaction(() -> {
+            accounts.delete("bonus");
+            database.afterCommit(() -> evictFromCache("bonus"));
+        });
         // endregion
         // region: jdbc
         int changed =
-                database.jdbc(
-                        connection -> {
-                            try (var sql = connection.createStatement()) {
-                                return sql.executeUpdate("update account set cents = cents + 1");
-                            }
-                        });
+                database.jdbc(connection -> {
+                    try (var sql = connection.createStatement()) {
+                        return sql.executeUpdate("update account set cents = cents + 1");
+                    }
+                });
         // endregion
         assertThat(changed).isOne();
         assertThat(accounts.selectAll()).containsExactly(new Account("Eve", 1));
@@ -444,11 +441,10 @@ class BookshopTest {
         app.start();
         var lines = List.of(new Line(0, "tea", 2));
         // region: publish
-        database.transaction(
-                () -> {
-                    var order = orders.insert(new Order(0, "Ada", lines, 0));
-                    events.placed(new Placed(order.id()));
-                });
+        database.transaction(() -> {
+            var order = orders.insert(new Order(0, "Ada", lines, 0));
+            events.placed(new Placed(order.id()));
+        });
         // endregion
         eventually(() -> twice.repeats() == 1);
         assertThat(done).containsExactly("billed 1");
@@ -510,11 +506,10 @@ class BookshopTest {
         // endregion
         app.start();
         // region: enqueue
-        database.transaction(
-                () -> {
-                    customers.insert(customer);
-                    mails.welcome(new Mail(customer.email()));
-                });
+        database.transaction(() -> {
+            customers.insert(customer);
+            mails.welcome(new Mail(customer.email()));
+        });
         // endregion
         var mail = new Mail("bob@example.com");
         var trialEnd = Instant.now();

@@ -40,13 +40,12 @@ class PassingTimeTest {
 
     @Test
     void aFailedTaskIsRetried() {
-        remindInThreeDays(
-                mail -> {
-                    sent.add(mail);
-                    if (sent.size() < 4) {
-                        throw new IllegalStateException("the mail server is away");
-                    }
-                });
+        remindInThreeDays(mail -> {
+            sent.add(mail);
+            if (sent.size() < 4) {
+                throw new IllegalStateException("the mail server is away");
+            }
+        });
 
         system.advance(Duration.ofDays(4));
 
@@ -69,13 +68,12 @@ class PassingTimeTest {
     @Test
     void aJobRunsAsOftenAsItIsDue() {
         var runs = new CopyOnWriteArrayList<Instant>();
-        system.start(
-                app ->
-                        app.job(
-                                Job.of(
-                                        "report",
-                                        Schedule.every(Duration.ofHours(12)),
-                                        () -> runs.add(app.clock().instant()))));
+        system.start(app ->
+                app.job(
+                        Job.of(
+                                "report",
+                                Schedule.every(Duration.ofHours(12)),
+                                () -> runs.add(app.clock().instant()))));
 
         system.advance(Duration.ofDays(30));
 
@@ -84,13 +82,12 @@ class PassingTimeTest {
     }
 
     private void remindInThreeDays(Consumer<Mail> mailer) {
-        system.start(
-                app -> {
-                    var database = app.use(Database.of(app.settings()));
-                    var outbox = app.use(Outbox.of(database, app.broker()));
-                    app.subscribe(MailTasksTopics.onRemind(mailer::accept).queue("mailer"));
-                    MailTasksTopics.publisher(outbox.after(Duration.ofDays(3)))
-                            .remind(new Mail("ada@example.com"));
-                });
+        system.start(app -> {
+            var database = app.use(Database.of(app.settings()));
+            var outbox = app.use(Outbox.of(database, app.broker()));
+            app.subscribe(MailTasksTopics.onRemind(mailer::accept).queue("mailer"));
+            MailTasksTopics.publisher(outbox.after(Duration.ofDays(3)))
+                    .remind(new Mail("ada@example.com"));
+        });
     }
 }

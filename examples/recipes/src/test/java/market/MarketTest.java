@@ -76,10 +76,9 @@ class MarketTest {
         market.advance(Duration.ofMinutes(31));
 
         // The bank accepts at last.
-        ada.run(
-                () ->
-                        OrderEventsTopics.publisher(market.broker())
-                                .changed(new Order(order.id(), "silver", Status.PLACED)));
+        ada.run(() ->
+                OrderEventsTopics.publisher(market.broker())
+                        .changed(new Order(order.id(), "silver", Status.PLACED)));
         market.advance(Duration.ofMinutes(1));
 
         assertThat(ada.call(() -> orders.get(order.id())).orElseThrow().status())

@@ -40,11 +40,8 @@ class FallbackTest {
                             name -> app.client(name).withTimeout(Duration.ofMinutes(1)));
             assertThat(quotes.getQuote("tea")).isEqualTo(99);
 
-            eventually(
-                    () ->
-                            catchThrowable(() -> remote.getCents("tea"))
-                                    .toString()
-                                    .contains("fails fast"));
+            eventually(() ->
+                    catchThrowable(() -> remote.getCents("tea")).toString().contains("fails fast"));
             assertThat(QuoteServiceClient.of(app).getQuote("tea")).isEqualTo(99);
         }
     }

@@ -31,10 +31,8 @@ class ContractTest {
 
     static Stream<Documented> operations() {
         return Document.all().stream()
-                .flatMap(
-                        document ->
-                                document.operations().stream()
-                                        .map(each -> new Documented(document, each)));
+                .flatMap(document ->
+                        document.operations().stream().map(each -> new Documented(document, each)));
     }
 
     @ParameterizedTest

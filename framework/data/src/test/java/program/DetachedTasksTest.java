@@ -67,11 +67,10 @@ class DetachedTasksTest {
     }
 
     private static void within(CallScope scope, Runnable work) {
-        scope.call(
-                () -> {
-                    work.run();
-                    return true;
-                });
+        scope.call(() -> {
+            work.run();
+            return true;
+        });
     }
 
     private void assertRefused(Runnable work) {
@@ -220,11 +219,10 @@ class DetachedTasksTest {
     /** As a server runs a handler. */
     private static void serve(CallScope scope, Runnable handler) {
         new Cancellation()
-                .call(
-                        () -> {
-                            within(scope, handler);
-                            return true;
-                        });
+                .call(() -> {
+                    within(scope, handler);
+                    return true;
+                });
     }
 
     @Test
@@ -235,13 +233,11 @@ class DetachedTasksTest {
             within(REQUEST, () -> run(write, Parallel.on(pool)));
             ADA.run(() -> run(write, Parallel.on(pool)));
             ADA.run(() -> run(write, Parallel.on(ForkJoinPool.commonPool())));
-            ADA.run(
-                    () ->
-                            Uninterruptible.call(
-                                    () -> {
-                                        write.run();
-                                        return true;
-                                    }));
+            ADA.run(() ->
+                    Uninterruptible.call(() -> {
+                        write.run();
+                        return true;
+                    }));
             run(() -> within(REQUEST, write), pool);
             run(() -> Caller.PROGRAM.run(write), pool);
             run(() -> database.transaction(() -> Caller.PROGRAM.run(write)), pool);
@@ -297,12 +293,11 @@ class DetachedTasksTest {
         open("0.8.0");
         Runnable asAda =
                 () ->
-                        ADA.run(
-                                () -> {
-                                    assertThat(Caller.current()).isSameAs(ADA);
-                                    write.run();
-                                    run(write, Parallel.executor());
-                                });
+                        ADA.run(() -> {
+                            assertThat(Caller.current()).isSameAs(ADA);
+                            write.run();
+                            run(write, Parallel.executor());
+                        });
 
         run(() -> Caller.PROGRAM.run(write), pool);
         run(() -> Caller.PROGRAM.run(asAda), pool);
@@ -417,22 +412,15 @@ class DetachedTasksTest {
     void aTransactionThatReturnsAStreamIsRolledBack() {
         open("0.7.0");
 
-        assertThatThrownBy(
-                        () ->
-                                database.transaction(
-                                        () -> {
-                                            write.run();
-                                            return Stream.of(new Posting(9, 0))
-                                                    .map(postings::insert);
-                                        }))
+        assertThatThrownBy(() ->
+                        database.transaction(() -> {
+                            write.run();
+                            return Stream.of(new Posting(9, 0)).map(postings::insert);
+                        }))
                 .hasMessageContaining("toList()");
-        assertThatThrownBy(
-                        () ->
-                                database.transaction(
-                                        () ->
-                                                Stream.of(new Posting(9, 0))
-                                                        .map(postings::insert)
-                                                        .iterator()))
+        assertThatThrownBy(() ->
+                        database.transaction(() ->
+                                Stream.of(new Posting(9, 0)).map(postings::insert).iterator()))
                 .hasMessageContaining("Iterator");
         var optional = Optional.of(Stream.of(new Posting(9, 0)).map(postings::insert));
         assertThatThrownBy(() -> database.transaction(() -> optional))

@@ -219,13 +219,12 @@ class RepeatedCallsTest {
                         "undone", List.of(payment(client), refund, failure),
                         "failed", List.of(payment(client), failure),
                         "declined", List.of(payment(client), refund));
-        steps.forEach(
-                (topic, all) ->
-                        shop.subscribe(
-                                Listeners.none()
-                                        .on(topic, _ -> all.forEach(Runnable::run))
-                                        .queue(topic)
-                                        .once()));
+        steps.forEach((topic, all) ->
+                shop.subscribe(
+                        Listeners.none()
+                                .on(topic, _ -> all.forEach(Runnable::run))
+                                .queue(topic)
+                                .once()));
         shop.start();
 
         try (var log = new LogLines(Inbox.class)) {

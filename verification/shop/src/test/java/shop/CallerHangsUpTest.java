@@ -104,14 +104,9 @@ class CallerHangsUpTest {
     private record Caller(URI address, Connection observer, Connection locker) {
 
         void hangUp(String table, String target, String body) throws Exception {
-            eventually(
-                    () ->
-                            !numbers(
-                                            observer,
-                                            "select 1 from pg_class where relname = '"
-                                                    + table
-                                                    + "'")
-                                    .isEmpty());
+            eventually(() ->
+                    !numbers(observer, "select 1 from pg_class where relname = '" + table + "'")
+                            .isEmpty());
             var others = numbers(observer, SESSIONS);
             locker.setAutoCommit(false);
             try (var statement = locker.createStatement()) {
@@ -123,11 +118,10 @@ class CallerHangsUpTest {
                 others.removeAll(numbers(observer, WAITING));
             }
             // A query is ended. A write goes on, and its replacement waits beside it.
-            eventually(
-                    () ->
-                            body.isEmpty()
-                                    ? numbers(observer, WAITING).isEmpty()
-                                    : numbers(observer, SESSIONS).size() > POOL_SIZE);
+            eventually(() ->
+                    body.isEmpty()
+                            ? numbers(observer, WAITING).isEmpty()
+                            : numbers(observer, SESSIONS).size() > POOL_SIZE);
             locker.rollback();
             eventually(() -> numbers(observer, SESSIONS).size() == POOL_SIZE);
             assertThat(numbers(observer, SESSIONS)).containsAll(others);

@@ -72,13 +72,11 @@ final class NumbersProgram {
         database.jooq().execute("create table if not exists published (n int primary key)");
         for (int next = count(database, "published"); next < end; next++) {
             int number = next;
-            database.transaction(
-                    () -> {
-                        database.jooq().execute("insert into published values (?)", number);
-                        outbox.publish(
-                                "numbers",
-                                Message.of("" + number).with(Message.KEY, "" + number % KEYS));
-                    });
+            database.transaction(() -> {
+                database.jooq().execute("insert into published values (?)", number);
+                outbox.publish(
+                        "numbers", Message.of("" + number).with(Message.KEY, "" + number % KEYS));
+            });
         }
     }
 

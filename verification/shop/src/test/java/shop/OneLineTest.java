@@ -369,11 +369,10 @@ class OneLineTest {
     private void startDns(int port) throws IOException {
         var program = new RequiredTool("knotd", "apt-get install knot").require().toString();
         var zone = new StringBuilder("test. 0 SOA test. test. 1 60 60 60 0\n");
-        services.forEach(
-                (name, service) ->
-                        zone.append(name + ".test. 0 SRV 0 0 ")
-                                .append(URI.create(service.address()).getPort())
-                                .append(" host.test.\n"));
+        services.forEach((name, service) ->
+                zone.append(name + ".test. 0 SRV 0 0 ")
+                        .append(URI.create(service.address()).getPort())
+                        .append(" host.test.\n"));
         Files.writeString(folder.resolve("zone"), zone + "host.test. 0 A 127.0.0.1\n");
         var configuration =
                 """

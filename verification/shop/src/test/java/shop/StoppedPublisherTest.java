@@ -50,10 +50,8 @@ class StoppedPublisherTest {
             app.start();
             try (var first = Outbox.of(database, app.broker())) {
                 List.of("1", "2", "3")
-                        .forEach(
-                                text ->
-                                        first.publish(
-                                                "orders", Message.of(text).with(Message.KEY, "a")));
+                        .forEach(text ->
+                                first.publish("orders", Message.of(text).with(Message.KEY, "a")));
                 eventually(() -> !runners.isEmpty());
             }
             try (var _ = Outbox.of(database, app.broker())) {

@@ -37,11 +37,10 @@ class TasksTest {
             app.start();
             mailer.isDownOnce.set(true);
             var address = "ada@example.com";
-            database.transaction(
-                    () -> {
-                        register(address);
-                        mails.welcome(new MailTasks.Mail(address));
-                    });
+            database.transaction(() -> {
+                register(address);
+                mails.welcome(new MailTasks.Mail(address));
+            });
             eventually(() -> mailer.sent.size() == 2);
             assertThat(mailer.sent).containsExactly("registered " + address, "welcome " + address);
         }
@@ -67,14 +66,11 @@ class TasksTest {
             app.subscribe(
                     MailTasksTopics.of(mailer)
                             .queue("mailer")
-                            .options(
-                                    usual ->
-                                            usual.attempts(20)
-                                                    .backoff(
-                                                            Duration.ofSeconds(10),
-                                                            Duration.ofHours(1))
-                                                    .timeLimit(Duration.ofMinutes(5))
-                                                    .concurrency(8)));
+                            .options(usual ->
+                                    usual.attempts(20)
+                                            .backoff(Duration.ofSeconds(10), Duration.ofHours(1))
+                                            .timeLimit(Duration.ofMinutes(5))
+                                            .concurrency(8)));
             app.start();
             eventually(() -> !mailer.sent.isEmpty());
         }

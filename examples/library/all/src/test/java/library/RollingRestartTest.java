@@ -157,11 +157,10 @@ class RollingRestartTest {
         var node = start(part);
         awaitKnown(node);
         for (var gateway : gateways.values()) {
-            eventually(
-                    () -> {
-                        assertThat(get(gateway, part.path).statusCode()).isEqualTo(200);
-                        return reached.contains(List.of(gateway.address(), node.address()));
-                    });
+            eventually(() -> {
+                assertThat(get(gateway, part.path).statusCode()).isEqualTo(200);
+                return reached.contains(List.of(gateway.address(), node.address()));
+            });
         }
         stop(nodes.put(part, node));
     }
@@ -181,13 +180,12 @@ class RollingRestartTest {
         var settings =
                 Map.of("GDD_BROKER", "http", "GDD_MANAGE_ENABLE", "true", "GDD_STOP_DELAY", "3s");
         var node = CardLogin.add(join(settings));
-        node.filter(
-                (request, next) -> {
-                    request.headers()
-                            .first("Test-Gateway")
-                            .ifPresent(gateway -> reached.add(List.of(gateway, node.address())));
-                    return next.handle(request);
-                });
+        node.filter((request, next) -> {
+            request.headers()
+                    .first("Test-Gateway")
+                    .ifPresent(gateway -> reached.add(List.of(gateway, node.address())));
+            return next.handle(request);
+        });
         var database = node.use(Database.of(node.settings()));
         return switch (part) {
             case CATALOG -> Catalog.open(node, database).start();

@@ -54,12 +54,11 @@ public final class Streams implements Streamer {
 
     // region: streams-made
     private static Source<Count> upTo(long last) {
-        return Source.from(
-                sink -> {
-                    for (long count = 1; count <= last; count++) {
-                        sink.put(new Count(count));
-                    }
-                });
+        return Source.from(sink -> {
+            for (long count = 1; count <= last; count++) {
+                sink.put(new Count(count));
+            }
+        });
     }
     // endregion
 }

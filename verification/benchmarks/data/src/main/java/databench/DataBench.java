@@ -142,11 +142,10 @@ public final class DataBench {
             if (isWanted("tenant", SCENARIOS)) {
                 new TenantCost(url, rounds)
                         .measure()
-                        .forEach(
-                                (scenario, ratio) ->
-                                        printResult(
-                                                "data.%s.tenant.%s=%.2f"
-                                                        .formatted(system, scenario, ratio)));
+                        .forEach((scenario, ratio) ->
+                                printResult(
+                                        "data.%s.tenant.%s=%.2f"
+                                                .formatted(system, scenario, ratio)));
             }
             if (isWanted("outbox", SCENARIOS)) {
                 outbox(system, database);
@@ -176,11 +175,8 @@ public final class DataBench {
         }
         new WrappedKeyCost(database, firstId, rounds)
                 .measure()
-                .forEach(
-                        (scenario, ratio) ->
-                                printResult(
-                                        "data.%s.wrapped.%s=%.2f"
-                                                .formatted(system, scenario, ratio)));
+                .forEach((scenario, ratio) ->
+                        printResult("data.%s.wrapped.%s=%.2f".formatted(system, scenario, ratio)));
     }
 
     /** The two rates are alike if the time is linear. */
@@ -216,16 +212,15 @@ public final class DataBench {
     private void print(
             String system, String scenario, int calls, Map<String, Measurement> medians) {
         var jdbc = medians.get("jdbc");
-        medians.forEach(
-                (name, measured) -> {
-                    if (measured != jdbc) {
-                        var key = "data.%s.%s.%s".formatted(system, scenario, name);
-                        System.out.printf("%s.time=%.2f%n", key, measured.time() / jdbc.time());
-                        System.out.printf("%s.p99=%.2f%n", key, measured.p99() / jdbc.p99());
-                        System.out.printf("%s.bytes=%.2f%n", key, measured.bytes() / jdbc.bytes());
-                        printResult("%s.cpu=%.2f".formatted(key, measured.cpu() / jdbc.cpu()));
-                    }
-                });
+        medians.forEach((name, measured) -> {
+            if (measured != jdbc) {
+                var key = "data.%s.%s.%s".formatted(system, scenario, name);
+                System.out.printf("%s.time=%.2f%n", key, measured.time() / jdbc.time());
+                System.out.printf("%s.p99=%.2f%n", key, measured.p99() / jdbc.p99());
+                System.out.printf("%s.bytes=%.2f%n", key, measured.bytes() / jdbc.bytes());
+                printResult("%s.cpu=%.2f".formatted(key, measured.cpu() / jdbc.cpu()));
+            }
+        });
         printResult(
                 "data.%s.%s.jdbc.us=%.1f".formatted(system, scenario, jdbc.cpu() / 1e3 / calls));
     }

@@ -69,12 +69,11 @@ record HibernateAccess(SessionFactory sessions) implements DataAccess {
 
     @Override
     public long insert(Item item) {
-        return sessions.fromTransaction(
-                session -> {
-                    var row = row(item);
-                    session.persist(row);
-                    return row.id;
-                });
+        return sessions.fromTransaction(session -> {
+            var row = row(item);
+            session.persist(row);
+            return row.id;
+        });
     }
 
     @Override
@@ -95,17 +94,14 @@ record HibernateAccess(SessionFactory sessions) implements DataAccess {
 
     @Override
     public long page(int stock, int page) {
-        return sessions.fromSession(
-                session -> {
-                    var rows = withLowerStock(session, stock).setFirstResult((page - 1) * 20);
-                    var items = items(rows.setMaxResults(20));
-                    return items.size()
-                            + session.createQuery(
-                                            "select count(*) from Item where stock < ?1",
-                                            Long.class)
-                                    .setParameter(1, stock)
-                                    .getSingleResult();
-                });
+        return sessions.fromSession(session -> {
+            var rows = withLowerStock(session, stock).setFirstResult((page - 1) * 20);
+            var items = items(rows.setMaxResults(20));
+            return items.size()
+                    + session.createQuery("select count(*) from Item where stock < ?1", Long.class)
+                            .setParameter(1, stock)
+                            .getSingleResult();
+        });
     }
 
     private static Query<Row> withLowerStock(Session session, int stock) {

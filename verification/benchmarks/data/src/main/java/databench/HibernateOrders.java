@@ -58,26 +58,24 @@ record HibernateOrders(SessionFactory sessions) implements OrderAccess, AutoClos
 
     @Override
     public int load(long lastId) {
-        return sessions.fromSession(
-                session ->
-                        session
-                                .createQuery(FETCH + "<= ?1 order by o.id", Purchase.class)
-                                .setParameter(1, lastId)
-                                .getResultList()
-                                .stream()
-                                .mapToInt(order -> order.lines.size())
-                                .sum());
+        return sessions.fromSession(session ->
+                session
+                        .createQuery(FETCH + "<= ?1 order by o.id", Purchase.class)
+                        .setParameter(1, lastId)
+                        .getResultList()
+                        .stream()
+                        .mapToInt(order -> order.lines.size())
+                        .sum());
     }
 
     @Override
     public void changeLine(long id) {
-        sessions.inTransaction(
-                session -> {
-                    var query = session.createQuery(FETCH + "= ?1", Purchase.class);
-                    var order = query.setParameter(1, id).getSingleResult();
-                    session.lock(order, LockModeType.OPTIMISTIC_FORCE_INCREMENT);
-                    order.lines.getFirst().quantity++;
-                });
+        sessions.inTransaction(session -> {
+            var query = session.createQuery(FETCH + "= ?1", Purchase.class);
+            var order = query.setParameter(1, id).getSingleResult();
+            session.lock(order, LockModeType.OPTIMISTIC_FORCE_INCREMENT);
+            order.lines.getFirst().quantity++;
+        });
     }
 
     @Override

@@ -40,20 +40,19 @@ record JooqAccess(DSLContext jooq) implements DataAccess {
 
     @Override
     public int insertAll(List<Item> items) {
-        jooq.transaction(
-                transaction -> {
-                    var batch = transaction.dsl().batch(insertOf(Item.number(0)));
-                    for (var item : items) {
-                        batch.bind(
-                                item.title(),
-                                item.author(),
-                                item.published(),
-                                item.price(),
-                                item.stock(),
-                                item.changed());
-                    }
-                    batch.execute();
-                });
+        jooq.transaction(transaction -> {
+            var batch = transaction.dsl().batch(insertOf(Item.number(0)));
+            for (var item : items) {
+                batch.bind(
+                        item.title(),
+                        item.author(),
+                        item.published(),
+                        item.price(),
+                        item.stock(),
+                        item.changed());
+            }
+            batch.execute();
+        });
         return items.size();
     }
 

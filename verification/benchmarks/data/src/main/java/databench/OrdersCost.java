@@ -69,13 +69,12 @@ record OrdersCost(Database database, int rounds, Consumer<String> results) {
             throws Exception {
         var medians = Measurement.compare(libraries, work, () -> {}, rounds);
         var own = medians.remove("doudou");
-        medians.forEach(
-                (library, other) -> {
-                    var key = KEY + name + "." + library;
-                    results.accept("%s.cpu=%.2f".formatted(key, own.cpu() / other.cpu()));
-                    results.accept("%s.time=%.2f".formatted(key, own.time() / other.time()));
-                    System.out.printf("%s.p99=%.2f%n", key, own.p99() / other.p99());
-                });
+        medians.forEach((library, other) -> {
+            var key = KEY + name + "." + library;
+            results.accept("%s.cpu=%.2f".formatted(key, own.cpu() / other.cpu()));
+            results.accept("%s.time=%.2f".formatted(key, own.time() / other.time()));
+            System.out.printf("%s.p99=%.2f%n", key, own.p99() / other.p99());
+        });
     }
 
     /** The time for each order among many, relative to that among a tenth of them. */

@@ -38,26 +38,20 @@ record TenantCost(String url, int rounds) {
             var byHand = PlainListingDao.of(plain);
             var rows =
                     IntStream.range(0, ROWS)
-                            .mapToObj(
-                                    i ->
-                                            new Listing(
-                                                    i,
-                                                    "m" + i % TENANTS,
-                                                    "Tea " + i,
-                                                    BigDecimal.TEN,
-                                                    i))
+                            .mapToObj(i ->
+                                    new Listing(
+                                            i, "m" + i % TENANTS, "Tea " + i, BigDecimal.TEN, i))
                             .toList();
             Tenant.ALL.run(() -> listings.insertAll(rows));
             byHand.insertAll(
                     rows.stream()
-                            .map(
-                                    it ->
-                                            new PlainListing(
-                                                    it.id(),
-                                                    it.merchant(),
-                                                    it.title(),
-                                                    it.price(),
-                                                    it.stock()))
+                            .map(it ->
+                                    new PlainListing(
+                                            it.id(),
+                                            it.merchant(),
+                                            it.title(),
+                                            it.price(),
+                                            it.stock()))
                             .toList());
             plain.jooq().execute("analyze");
             var own = PLAIN_LISTING.MERCHANT.eq(TENANT.id());
@@ -81,10 +75,8 @@ record TenantCost(String url, int rounds) {
                                             PLAIN_LISTING.STOCK.lt(1000).and(own),
                                             PLAIN_LISTING.ID),
                             _ ->
-                                    TENANT.call(
-                                            () ->
-                                                    listings.select(
-                                                            LISTING.STOCK.lt(1000), LISTING.ID))));
+                                    TENANT.call(() ->
+                                            listings.select(LISTING.STOCK.lt(1000), LISTING.ID))));
             return ratios;
         }
     }

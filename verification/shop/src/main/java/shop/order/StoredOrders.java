@@ -44,11 +44,10 @@ public final class StoredOrders implements OrderService {
         // Databases keep microseconds.
         var now = clock.instant().truncatedTo(ChronoUnit.MICROS);
         var order = new Order(UUID.randomUUID(), buyer, lines, total, now);
-        database.transaction(
-                () -> {
-                    orders.insert(order);
-                    events.placed(new OrderEvents.Placed(order.id(), userId, total));
-                });
+        database.transaction(() -> {
+            orders.insert(order);
+            events.placed(new OrderEvents.Placed(order.id(), userId, total));
+        });
         // region: logged
         LOG.log(Level.INFO, "placed", Map.entry("order", order.id()), Map.entry("user", userId));
         // endregion

@@ -19,10 +19,8 @@ public final class MemoryUsers implements UserService {
     public Page<User> pageUsers(PageQuery query) {
         var found =
                 users.values().stream()
-                        .filter(
-                                user ->
-                                        query.filter() == null
-                                                || user.name().contains(query.filter()))
+                        .filter(user ->
+                                query.filter() == null || user.name().contains(query.filter()))
                         .sorted(Comparator.comparing(User::name))
                         .toList();
         var items =

@@ -84,11 +84,10 @@ class PausedReadersTest {
     @Test
     void aMigrationGetsItsLock() throws Exception {
         try (var _ = pause(shop, "/dao", HTTP)) {
-            database.transaction(
-                    () -> {
-                        database.jooq().execute("set local lock_timeout = '30s'");
-                        database.jooq().execute("alter table sale add column note text");
-                    });
+            database.transaction(() -> {
+                database.jooq().execute("set local lock_timeout = '30s'");
+                database.jooq().execute("alter table sale add column note text");
+            });
 
             assertThat(SaleDao.of(database).get(1L)).isPresent();
         }

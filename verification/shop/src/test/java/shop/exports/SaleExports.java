@@ -29,16 +29,14 @@ record SaleExports(Database database) implements Exports {
 
     @Override
     public Source<String> producer() {
-        return Source.from(
-                sink ->
-                        database.transaction(
-                                () -> {
-                                    try (var rows = texts()) {
-                                        for (var row : rows) {
-                                            sink.put(row.value1());
-                                        }
-                                    }
-                                }));
+        return Source.from(sink ->
+                database.transaction(() -> {
+                    try (var rows = texts()) {
+                        for (var row : rows) {
+                            sink.put(row.value1());
+                        }
+                    }
+                }));
     }
 
     @Override

@@ -111,12 +111,11 @@ class ReceiverMistakesTest {
 
     @Test
     void anIdMayBeNamedForASubtypeASupertypeOrTheMessage() {
-        assertThatCode(
-                        () ->
-                                ParcelEventsTopics.of(billed::add)
-                                        .once(ParcelEvents.Sent.class, ParcelEvents.Sent::id)
-                                        .once(Record.class, it -> it)
-                                        .once(Message.class, it -> it.header("ce_id")))
+        assertThatCode(() ->
+                        ParcelEventsTopics.of(billed::add)
+                                .once(ParcelEvents.Sent.class, ParcelEvents.Sent::id)
+                                .once(Record.class, it -> it)
+                                .once(Message.class, it -> it.header("ce_id")))
                 .doesNotThrowAnyException();
     }
 

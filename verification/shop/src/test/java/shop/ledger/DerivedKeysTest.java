@@ -117,14 +117,9 @@ class DerivedKeysTest {
                 Settings.none(),
                 () -> {
                     for (var verb : List.of("GET", "POST")) {
-                        assertThatThrownBy(
-                                        () ->
-                                                remote.client("mail")
-                                                        .none(
-                                                                Call.of(
-                                                                        verb + " mail",
-                                                                        verb,
-                                                                        "/mail")))
+                        assertThatThrownBy(() ->
+                                        remote.client("mail")
+                                                .none(Call.of(verb + " mail", verb, "/mail")))
                                 .isInstanceOf(Fault.class);
                     }
                 });
@@ -139,13 +134,12 @@ class DerivedKeysTest {
                 Settings.none(),
                 () ->
                         Stream.of("a", "a", "b")
-                                .forEach(
-                                        body ->
-                                                direct.add(
-                                                        Message.of(body)
-                                                                .sentIn(CallScope.current())
-                                                                .id()
-                                                                .orElseThrow())));
+                                .forEach(body ->
+                                        direct.add(
+                                                Message.of(body)
+                                                        .sentIn(CallScope.current())
+                                                        .id()
+                                                        .orElseThrow())));
 
         assertThat(direct.subList(0, 3)).doesNotHaveDuplicates().isEqualTo(direct.subList(3, 6));
         assertThat(log.with("without the outbox")).hasSize(1);
@@ -162,16 +156,14 @@ class DerivedKeysTest {
         var attempts = new AtomicInteger();
         try (var shop = withInbox(settings)) {
             shop.serve(
-                            LedgerServiceRoutes.of(
-                                    _ -> {
-                                        ids.add(Inbox.currentId());
-                                        work.run();
-                                        if (attempts.incrementAndGet() == 1) {
-                                            throw new Fault(
-                                                    503, "node.failed", "The node has failed.");
-                                        }
-                                        return new Receipt(0);
-                                    }))
+                            LedgerServiceRoutes.of(_ -> {
+                                ids.add(Inbox.currentId());
+                                work.run();
+                                if (attempts.incrementAndGet() == 1) {
+                                    throw new Fault(503, "node.failed", "The node has failed.");
+                                }
+                                return new Receipt(0);
+                            }))
                     .start();
             try (var caller = RemoteServices.at(shop.address())) {
                 LedgerServiceClient.of(caller).postPayment(new Payment(0));

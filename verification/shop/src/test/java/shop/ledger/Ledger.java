@@ -34,34 +34,31 @@ record Ledger(Database database, LedgerEvents events, Path folder)
 
     @Override
     public Receipt postPayment(Payment payment) {
-        return database.transaction(
-                () -> {
-                    long id = insert("payment", payment.number());
-                    events.paid(new Paid(payment.number()));
-                    hangAroundCommit("call");
-                    return new Receipt(id);
-                });
+        return database.transaction(() -> {
+            long id = insert("payment", payment.number());
+            events.paid(new Paid(payment.number()));
+            hangAroundCommit("call");
+            return new Receipt(id);
+        });
     }
 
     @Override
     public void paid(Paid event) {
-        database.transaction(
-                () -> {
-                    insert("booking", event.number());
-                    hangAroundCommit("event");
-                });
+        database.transaction(() -> {
+            insert("booking", event.number());
+            hangAroundCommit("event");
+        });
     }
 
     private long insert(String table, long number) {
         var sql = "insert into %s (number) values (%d) returning id".formatted(table, number);
-        return database.jdbc(
-                connection -> {
-                    try (var statement = connection.createStatement();
-                            var row = statement.executeQuery(sql)) {
-                        row.next();
-                        return row.getLong(1);
-                    }
-                });
+        return database.jdbc(connection -> {
+            try (var statement = connection.createStatement();
+                    var row = statement.executeQuery(sql)) {
+                row.next();
+                return row.getLong(1);
+            }
+        });
     }
 
     private void hangAroundCommit(String work) {

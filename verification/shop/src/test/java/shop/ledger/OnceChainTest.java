@@ -143,11 +143,10 @@ class OnceChainTest {
 
     private static void kill(ServerProcess node) throws IOException {
         Files.createFile(node.folder().resolve("hang"));
-        node.await(
-                () ->
-                        Stream.of("uncommitted", "committed")
-                                .map(node.folder()::resolve)
-                                .allMatch(Files::exists));
+        node.await(() ->
+                Stream.of("uncommitted", "committed")
+                        .map(node.folder()::resolve)
+                        .allMatch(Files::exists));
         node.kill();
     }
 

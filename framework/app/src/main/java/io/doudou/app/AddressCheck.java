@@ -35,12 +35,11 @@ final class AddressCheck {
         var isPod = settings.text(MEMBER_HOST).filter(host -> host.startsWith(".")).isPresent();
         Thread.ofVirtual()
                 .name("doudou-address")
-                .start(
-                        () -> {
-                            if (!isPod || trySleep(ticker, POD_DNS_DELAY)) {
-                                check(address, isServing);
-                            }
-                        });
+                .start(() -> {
+                    if (!isPod || trySleep(ticker, POD_DNS_DELAY)) {
+                        check(address, isServing);
+                    }
+                });
     }
 
     private static boolean trySleep(Ticker ticker, Duration pause) {

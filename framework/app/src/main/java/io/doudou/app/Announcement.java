@@ -103,15 +103,13 @@ final class Announcement {
      * @param mark by the version of the service; empty for none
      */
     synchronized void markCanary(UnaryOperator<String> mark) {
-        services.replaceAll(
-                service -> {
-                    var node = service.nodes().getFirst();
-                    var metadata = new TreeMap<>(node.metadata());
-                    metadata.put(Canary.KEY, mark.apply(service.version()));
-                    metadata.remove(Canary.KEY, "");
-                    return service.withNodes(
-                            List.of(new Node(node.id(), node.address(), metadata)));
-                });
+        services.replaceAll(service -> {
+            var node = service.nodes().getFirst();
+            var metadata = new TreeMap<>(node.metadata());
+            metadata.put(Canary.KEY, mark.apply(service.version()));
+            metadata.remove(Canary.KEY, "");
+            return service.withNodes(List.of(new Node(node.id(), node.address(), metadata)));
+        });
     }
 
     /** Adds the endpoints to a registration that lacks them. */
@@ -197,10 +195,8 @@ final class Announcement {
         if (document.isEmpty()) {
             return routes.list().stream()
                     .flatMap(route -> route.procedure().stream())
-                    .map(
-                            procedure ->
-                                    new Endpoint(
-                                            procedure.name(), PLACEHOLDER, PLACEHOLDER, Map.of()))
+                    .map(procedure ->
+                            new Endpoint(procedure.name(), PLACEHOLDER, PLACEHOLDER, Map.of()))
                     .toList();
         }
         try (var in = document.get()) {

@@ -520,14 +520,13 @@ public final class Application implements AutoCloseable, ServiceClients {
         var broker = connections.lentBroker(wiring::notePublisher);
         return observers
                 .tracing()
-                .<Broker>map(
-                        tracing ->
-                                new TracedBroker(
-                                        tracing,
-                                        observers.recorder(),
-                                        brokerName(),
-                                        broker,
-                                        wiring.ofEvents()))
+                .<Broker>map(tracing ->
+                        new TracedBroker(
+                                tracing,
+                                observers.recorder(),
+                                brokerName(),
+                                broker,
+                                wiring.ofEvents()))
                 .orElse(broker);
     }
 
@@ -575,11 +574,8 @@ public final class Application implements AutoCloseable, ServiceClients {
         }
         return TypedClient.of(
                 name,
-                servers.andThen(
-                        it ->
-                                server.client(name) == null
-                                        ? it
-                                        : DetachedCalls.inProcess(it, since)),
+                servers.andThen(it ->
+                        server.client(name) == null ? it : DetachedCalls.inProcess(it, since)),
                 settings,
                 ticker,
                 call -> randomKeys.check(call, since));

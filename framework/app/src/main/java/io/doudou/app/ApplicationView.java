@@ -121,13 +121,11 @@ record ApplicationView(
     public void look(Check check) throws Exception {
         var context = new Surroundings(check.limit(), connections.registry(), announced());
         ScopedValue.where(UrlConnections.SETTINGS, settings())
-                .call(
-                        () ->
-                                Caller.PROGRAM.call(
-                                        () -> {
-                                            check.inspection().look(context);
-                                            return check;
-                                        }));
+                .call(() ->
+                        Caller.PROGRAM.call(() -> {
+                            check.inspection().look(context);
+                            return check;
+                        }));
     }
 
     @Override

@@ -75,14 +75,13 @@ final class CanaryRole implements Feature {
     public void start(ServerPlan plan) {
         watch(plan);
         LiveSettings.of(plan.settings())
-                .follow(
-                        next -> {
-                            var changed = checked(next, plan);
-                            return () -> {
-                                announce(changed);
-                                watch(plan);
-                            };
-                        });
+                .follow(next -> {
+                    var changed = checked(next, plan);
+                    return () -> {
+                        announce(changed);
+                        watch(plan);
+                    };
+                });
     }
 
     private String checked(Settings settings, ServerPlan plan) {
@@ -142,14 +141,10 @@ final class CanaryRole implements Feature {
             var nodes = versions.stream().flatMap(it -> it.nodes().stream()).toList();
             leave(
                     work().stream()
-                            .filter(
-                                    it ->
-                                            isCanary
-                                                    && nodes.stream()
-                                                            .anyMatch(
-                                                                    node ->
-                                                                            Canary.leavesTo(
-                                                                                    node, it)))
+                            .filter(it ->
+                                    isCanary
+                                            && nodes.stream()
+                                                    .anyMatch(node -> Canary.leavesTo(node, it)))
                             .toList());
             problem(versions, nodes).ifPresentOrElse(status::hindered, status::recovered);
         } catch (ServiceException outage) {

@@ -42,10 +42,8 @@ final class ContainerStart {
         offer.arguments().stream()
                 .map(argument -> argument.split("=", 2)[0])
                 .filter(name -> name.startsWith("--") && name.contains("."))
-                .forEach(
-                        name ->
-                                IdeStart.say(
-                                        name + " does not reach this program; set it in your IDE"));
+                .forEach(name ->
+                        IdeStart.say(name + " does not reach this program; set it in your IDE"));
         var variables = IdeStart.variables(offer);
         reportGuesses(offer.variables());
         return withDatabase(

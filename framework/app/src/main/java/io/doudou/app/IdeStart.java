@@ -98,11 +98,10 @@ final class IdeStart {
     /** A test may start the main class in a process of its own. */
     private static boolean isTest() {
         var framework = TEST_FRAMEWORKS.stream().filter(IdeStart::hasClass).findFirst();
-        framework.ifPresent(
-                name ->
-                        say(
-                                "not joining doudou run, because %s is on the class path; to join, leave out the test dependencies"
-                                        .formatted(name)));
+        framework.ifPresent(name ->
+                say(
+                        "not joining doudou run, because %s is on the class path; to join, leave out the test dependencies"
+                                .formatted(name)));
         return framework.isPresent();
     }
 

@@ -53,11 +53,10 @@ record InProcessClient(
             return dispatch(request, limit, shape);
         }
         var caller = credentials.caller();
-        return caller.call(
-                () ->
-                        needsLogin(request)
-                                ? dispatchWithLogin(request, limit, shape)
-                                : dispatch(request, limit, shape));
+        return caller.call(() ->
+                needsLogin(request)
+                        ? dispatchWithLogin(request, limit, shape)
+                        : dispatch(request, limit, shape));
     }
 
     /** Public methods are called without a token, so that they work while the issuer is down. */

@@ -236,15 +236,14 @@ record Launch(Settings settings, @Nullable Logging logging) {
             routes.stream()
                     .filter(route -> route.access().filter(Launch::needsLogin).isPresent())
                     .findFirst()
-                    .ifPresent(
-                            route ->
-                                    LOG.log(
-                                            Level.WARNING,
-                                            "{0} {1} is for {2}, but no login is configured:"
-                                                    + " set GDD_LOGIN_ISSUER or another login",
-                                            route.method(),
-                                            route.path(),
-                                            route.access().orElseThrow()));
+                    .ifPresent(route ->
+                            LOG.log(
+                                    Level.WARNING,
+                                    "{0} {1} is for {2}, but no login is configured:"
+                                            + " set GDD_LOGIN_ISSUER or another login",
+                                    route.method(),
+                                    route.path(),
+                                    route.access().orElseThrow()));
         }
     }
 
@@ -287,13 +286,12 @@ record Launch(Settings settings, @Nullable Logging logging) {
         if (logging != null) {
             var levels = logging.levels();
             LiveSettings.of(own)
-                    .follow(
-                            next -> {
-                                var level = next.get(ApplicationOptions.LOG_LEVEL);
-                                return level == own.get(ApplicationOptions.LOG_LEVEL)
-                                        ? () -> {}
-                                        : () -> levels.setUsual(level);
-                            });
+                    .follow(next -> {
+                        var level = next.get(ApplicationOptions.LOG_LEVEL);
+                        return level == own.get(ApplicationOptions.LOG_LEVEL)
+                                ? () -> {}
+                                : () -> levels.setUsual(level);
+                    });
         }
     }
 

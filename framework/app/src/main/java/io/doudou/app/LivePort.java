@@ -95,11 +95,10 @@ public final class LivePort implements AutoCloseable {
     /** Runs a program on the calling thread; its applications use the open ports. */
     public void run(Program program) throws Exception {
         ScopedValue.where(CURRENT, this)
-                .call(
-                        () -> {
-                            program.run();
-                            return this;
-                        });
+                .call(() -> {
+                    program.run();
+                    return this;
+                });
     }
 
     /** The instance whose {@link #run} started the calling program; empty if there is none. */

@@ -28,14 +28,8 @@ final class LiveReload implements Host {
         var inFlight = new InFlight();
         plan.outerFilters().addFirst(_ -> inFlight);
         plan.changeServices(routes -> routes.filtered(inFlight.streams()));
-        plan.lend(
-                (server, option) ->
-                        port.attach(
-                                plan.settings(),
-                                option,
-                                plan.network().ticker(),
-                                server,
-                                inFlight));
+        plan.lend((server, option) ->
+                port.attach(plan.settings(), option, plan.network().ticker(), server, inFlight));
     }
 
     @Override

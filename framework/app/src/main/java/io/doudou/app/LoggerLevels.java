@@ -54,13 +54,12 @@ record LoggerLevels(Optional<LogLibrary> library, Map<String, Change> changed)
     public Map<String, String> chosen() {
         var levels = new TreeMap<String, String>();
         var names = LogManager.getLogManager().getLoggerNames().asIterator();
-        names.forEachRemaining(
-                name -> {
-                    var logger = LogManager.getLogManager().getLogger(name);
-                    if (logger != null && logger.getLevel() != null) {
-                        levels.put(name, LogLine.levelName(logger.getLevel()));
-                    }
-                });
+        names.forEachRemaining(name -> {
+            var logger = LogManager.getLogManager().getLogger(name);
+            if (logger != null && logger.getLevel() != null) {
+                levels.put(name, LogLine.levelName(logger.getLevel()));
+            }
+        });
         return levels;
     }
 

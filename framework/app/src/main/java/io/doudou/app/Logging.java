@@ -205,15 +205,14 @@ record Logging(
      * once its application has stopped.
      */
     void finishAtExit() {
-        library.ifPresent(
-                other -> {
-                    Runnable finish = () -> runAtMost(FINISH_MAX, other::finish);
-                    try {
-                        Runtime.getRuntime().addShutdownHook(new Thread(finish, "doudou-log-exit"));
-                    } catch (IllegalStateException exitingAlready) {
-                        finish.run();
-                    }
-                });
+        library.ifPresent(other -> {
+            Runnable finish = () -> runAtMost(FINISH_MAX, other::finish);
+            try {
+                Runtime.getRuntime().addShutdownHook(new Thread(finish, "doudou-log-exit"));
+            } catch (IllegalStateException exitingAlready) {
+                finish.run();
+            }
+        });
     }
 
     /** Flushes the queued lines. Idempotent. */

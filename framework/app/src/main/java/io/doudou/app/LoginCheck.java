@@ -121,11 +121,8 @@ final class LoginCheck {
         return services.stream()
                 .flatMap(service -> service.list().stream())
                 .filter(route -> route.access().isEmpty())
-                .map(
-                        route ->
-                                route.path().isEmpty()
-                                        ? route.name()
-                                        : route.method() + " " + route.path())
+                .map(route ->
+                        route.path().isEmpty() ? route.name() : route.method() + " " + route.path())
                 .findFirst();
     }
 

@@ -104,9 +104,8 @@ record Plugins(
     private void checkNoClash(Option<?> option) {
         var others = new ArrayList<>(programOptions);
         others.addAll(
-                frameworkOptions(
-                        prefix ->
-                                option.flagName().startsWith(Option.text(prefix, "").flagName())));
+                frameworkOptions(prefix ->
+                        option.flagName().startsWith(Option.text(prefix, "").flagName())));
         for (var other : others) {
             if (other != option && other.flagName().equals(option.flagName()) && !yields(other)) {
                 throw new IllegalArgumentException(

@@ -58,11 +58,10 @@ record ProgramsOnClassPath(SystemModel model, Map<Path, String> names) {
 
     private static List<Path> rootsWith(String folder, ClassLoader loader) throws IOException {
         return Collections.list(loader.getResources(folder)).stream()
-                .map(
-                        url ->
-                                url.toString()
-                                        .replaceFirst("^jar:", "")
-                                        .replaceFirst("!?/" + folder + "?$", ""))
+                .map(url ->
+                        url.toString()
+                                .replaceFirst("^jar:", "")
+                                .replaceFirst("!?/" + folder + "?$", ""))
                 .flatMap(root -> path(root).stream())
                 .filter(root -> !isOfTests(root))
                 .distinct()
@@ -102,10 +101,9 @@ record ProgramsOnClassPath(SystemModel model, Map<Path, String> names) {
     /** The program whose code the current thread runs. */
     Optional<SystemProgram> running() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(
-                        frames ->
-                                frames.flatMap(frame -> nameOf(frame.getDeclaringClass()).stream())
-                                        .findFirst())
+                .walk(frames ->
+                        frames.flatMap(frame -> nameOf(frame.getDeclaringClass()).stream())
+                                .findFirst())
                 .flatMap(model::program);
     }
 

@@ -137,10 +137,9 @@ record PublicDescription(
 
     private static boolean isPublic(Routes routes, String method, String path) {
         return routes.list().stream()
-                .anyMatch(
-                        route ->
-                                route.isPublic()
-                                        && route.method().equals(method)
-                                        && route.path().equals(path));
+                .anyMatch(route ->
+                        route.isPublic()
+                                && route.method().equals(method)
+                                && route.path().equals(path));
     }
 }

@@ -96,14 +96,13 @@ final class Readiness {
         if (hasCriticalChecks()) {
             Thread.ofVirtual()
                     .name("readiness")
-                    .start(
-                            () -> {
-                                try {
-                                    update();
-                                } catch (InterruptedException stopped) {
-                                    Thread.currentThread().interrupt();
-                                }
-                            });
+                    .start(() -> {
+                        try {
+                            update();
+                        } catch (InterruptedException stopped) {
+                            Thread.currentThread().interrupt();
+                        }
+                    });
         }
     }
 

@@ -37,10 +37,9 @@ record ServerAddress(String host, int port, int portMax) {
     /** Returns the settings with this host and port, unless they are set separately. */
     static Settings applyTo(Settings settings) {
         return of(settings)
-                .map(
-                        address ->
-                                settings.with(HttpOptions.HOST, address.host)
-                                        .with(HttpOptions.PORT, address.port))
+                .map(address ->
+                        settings.with(HttpOptions.HOST, address.host)
+                                .with(HttpOptions.PORT, address.port))
                 .orElse(settings);
     }
 

@@ -223,11 +223,10 @@ final class Subscriptions implements Feature {
                             fallback.get().id());
                 }
                 fallback.get()
-                        .call(
-                                () -> {
-                                    receiver.receive(delivery);
-                                    return true;
-                                });
+                        .call(() -> {
+                            receiver.receive(delivery);
+                            return true;
+                        });
             }
         };
     }

@@ -147,20 +147,15 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
         return applications.stream()
                 .filter(it -> it.serviceNames().contains(service))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new IllegalArgumentException(
-                                        "no service named %s has started, only %s"
-                                                .formatted(
-                                                        service,
-                                                        applications.stream()
-                                                                .flatMap(
-                                                                        it ->
-                                                                                it
-                                                                                        .serviceNames()
-                                                                                        .stream())
-                                                                .distinct()
-                                                                .toList())))
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "no service named %s has started, only %s"
+                                        .formatted(
+                                                service,
+                                                applications.stream()
+                                                        .flatMap(it -> it.serviceNames().stream())
+                                                        .distinct()
+                                                        .toList())))
                 .addressOfTest();
     }
 

@@ -79,10 +79,8 @@ final class TestWiring implements Neighbourhood {
     public void noteClient(Application application) {
         if (!application.settings().has(SystemOptions.IDENTITY)) {
             programs.running()
-                    .ifPresent(
-                            it ->
-                                    application.changeSettings(
-                                            own -> with(wiring.identityOf(it), own)));
+                    .ifPresent(it ->
+                            application.changeSettings(own -> with(wiring.identityOf(it), own)));
         }
     }
 

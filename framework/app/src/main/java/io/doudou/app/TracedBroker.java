@@ -103,11 +103,10 @@ record TracedBroker(
                     span,
                     () ->
                             ScopedValue.where(DELIVERY, span)
-                                    .call(
-                                            () -> {
-                                                receiver.receive(work.delivery());
-                                                return work;
-                                            }));
+                                    .call(() -> {
+                                        receiver.receive(work.delivery());
+                                        return work;
+                                    }));
         }
     }
 

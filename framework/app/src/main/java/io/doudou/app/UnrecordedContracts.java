@@ -86,11 +86,8 @@ final class UnrecordedContracts {
         boolean isFat = jar.getEntry("io/doudou/app/Application.class") != null;
         boolean mayBeElsewhere = isFat && !contract.isEmpty();
         return Contract.parse(compiled).inFormat(contract.format()).sections().stream()
-                .allMatch(
-                        each ->
-                                contract.section(each.javaName())
-                                        .map(each::equals)
-                                        .orElse(mayBeElsewhere));
+                .allMatch(each ->
+                        contract.section(each.javaName()).map(each::equals).orElse(mayBeElsewhere));
     }
 
     private static String text(JarFile jar, ZipEntry entry) throws IOException {

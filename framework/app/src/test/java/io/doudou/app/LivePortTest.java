@@ -135,11 +135,10 @@ class LivePortTest {
                         .producing(MediaType.ITEMS);
         live.hold();
         live.stop();
-        live.run(
-                () ->
-                        Application.with(FREE_PORT)
-                                .serve(Routes.of("feed", LivePortTest.class).route(route))
-                                .start());
+        live.run(() ->
+                Application.with(FREE_PORT)
+                        .serve(Routes.of("feed", LivePortTest.class).route(route))
+                        .start());
         var events =
                 client.send(
                         request().header("Accept", "text/event-stream").build(),

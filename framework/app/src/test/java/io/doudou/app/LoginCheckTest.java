@@ -74,12 +74,10 @@ class LoginCheckTest {
         assertThatNoException()
                 .isThrownBy(() -> startMarked(() -> Application.from(open.toArray(String[]::new))));
         assertThatNoException()
-                .isThrownBy(
-                        () ->
-                                startMarked(
-                                        () ->
-                                                Application.from(local.toArray(String[]::new))
-                                                        .authenticate(_ -> Optional.empty())));
+                .isThrownBy(() ->
+                        startMarked(() ->
+                                Application.from(local.toArray(String[]::new))
+                                        .authenticate(_ -> Optional.empty())));
     }
 
     @Test

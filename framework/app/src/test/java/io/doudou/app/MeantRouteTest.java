@@ -151,24 +151,21 @@ class MeantRouteTest {
         var client = client(applications.getLast().start().address().toString());
         var json = "{ \"q\": \"ann\"}";
 
-        assertThatThrownBy(
-                        () ->
-                                client.none(
-                                        Call.of("Drop", "DELETE", "/users")
-                                                .content("application/json", json)))
+        assertThatThrownBy(() ->
+                        client.none(
+                                Call.of("Drop", "DELETE", "/users")
+                                        .content("application/json", json)))
                 .hasMessageContaining("takes no body");
         var chunks = new ByteArrayInputStream(json.getBytes(UTF_8));
-        assertThatThrownBy(
-                        () ->
-                                client.none(
-                                        Call.of("Drop", "DELETE", "/users")
-                                                .content("application/json", chunks)))
+        assertThatThrownBy(() ->
+                        client.none(
+                                Call.of("Drop", "DELETE", "/users")
+                                        .content("application/json", chunks)))
                 .hasMessageContaining("takes no body");
-        assertThatThrownBy(
-                        () ->
-                                client.none(
-                                        Call.of("Mail", "POST", "/users")
-                                                .content(MediaType.FORM.text(), json)))
+        assertThatThrownBy(() ->
+                        client.none(
+                                Call.of("Mail", "POST", "/users")
+                                        .content(MediaType.FORM.text(), json)))
                 .hasMessageContaining("takes a form");
         client.none(
                 Call.of("Drop", "DELETE", "/users")

@@ -25,14 +25,12 @@ class NewNodesTest {
     void aNewNodeBehindTheSameAddressGetsCallsWhileTheOldOneStillAnswers() throws Exception {
         var nodes = new AtomicInteger();
         try (var balancer =
-                        new RawNode(
-                                connection -> {
-                                    var node =
-                                            RawNode.ok("\"node " + nodes.incrementAndGet() + '"');
-                                    while (connection.request() != null) {
-                                        connection.send(node);
-                                    }
-                                });
+                        new RawNode(connection -> {
+                            var node = RawNode.ok("\"node " + nodes.incrementAndGet() + '"');
+                            while (connection.request() != null) {
+                                connection.send(node);
+                            }
+                        });
                 var caller = caller(balancer)) {
             var client = caller.client("podsvc");
             assertThat(client.json(name(), TEXT)).isEqualTo("node 1");

@@ -84,11 +84,8 @@ class OutgoingHttpTest {
             look(check, through(proxy));
             look(check, through(proxy));
             assertThat(log.with("GDD_CLIENT_PROXY_EXCEPT")).hasSize(1);
-            assertThatThrownBy(
-                            () ->
-                                    look(
-                                            Check.http("gone", URI.create(gone.address())),
-                                            through(proxy)))
+            assertThatThrownBy(() ->
+                            look(Check.http("gone", URI.create(gone.address())), through(proxy)))
                     .hasMessageContainingAll("GDD_CLIENT_PROXY", "502");
         }
     }
@@ -102,10 +99,9 @@ class OutgoingHttpTest {
     private static void look(Check check, Settings settings) throws Exception {
         var context = new Surroundings(LIMIT, Registry.inMemory(), List.of());
         ScopedValue.where(UrlConnections.SETTINGS, settings)
-                .call(
-                        () -> {
-                            check.inspection().look(context);
-                            return check;
-                        });
+                .call(() -> {
+                    check.inspection().look(context);
+                    return check;
+                });
     }
 }

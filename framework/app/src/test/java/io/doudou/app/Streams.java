@@ -42,21 +42,19 @@ public final class Streams {
 
     /** Streams each text as soon as it is in the queue. An empty text ends the stream. */
     public static Source<String> from(BlockingQueue<String> texts) {
-        return Source.from(
-                sink -> {
-                    for (var text = texts.take(); !text.isEmpty(); text = texts.take()) {
-                        sink.put(text);
-                    }
-                });
+        return Source.from(sink -> {
+            for (var text = texts.take(); !text.isEmpty(); text = texts.take()) {
+                sink.put(text);
+            }
+        });
     }
 
     /** Streams one value, and then stays open and silent. */
     public static <T> Source<T> silentAfter(T value) {
-        return Source.from(
-                sink -> {
-                    sink.put(value);
-                    new CountDownLatch(1).await();
-                });
+        return Source.from(sink -> {
+            sink.put(value);
+            new CountDownLatch(1).await();
+        });
     }
 
     /** A source that runs a callback when it has been closed. */

@@ -169,11 +169,10 @@ class SubscriptionsTest {
                         SubscriptionOptions.defaults())
                 .start();
         var scope = CallScope.named("request-7").with("tenant", "a");
-        scope.call(
-                () -> {
-                    application.broker().publish("orders", Message.of("7"));
-                    return scope;
-                });
+        scope.call(() -> {
+            application.broker().publish("orders", Message.of("7"));
+            return scope;
+        });
         assertThat(seen.take()).extracting(CallScope::requestId).isEqualTo("request-7");
     }
 

@@ -57,10 +57,9 @@ class VersionsTest {
     @Test
     void eachVersionHasItsOwnStatusForInvalidRequests() {
         var invalid =
-                BOOKS.with(
-                        _ -> {
-                            throw new Fault(400, "books.invalid", "No.");
-                        });
+                BOOKS.with(_ -> {
+                    throw new Fault(400, "books.invalid", "No.");
+                });
         var versions = List.of(version("1", invalid.refusing(422)), version("2", invalid));
         var merged = merged(versions).getFirst();
         assertThat(merged.invalidStatus()).isEqualTo(400);

@@ -82,10 +82,9 @@ class WarmUpTest {
         try (var log = new LogLines(Application.class);
                 var app = Local.application(WARM)) {
             app.use(
-                    new Part(
-                            () -> {
-                                throw new IOException("it is away");
-                            }));
+                    new Part(() -> {
+                        throw new IOException("it is away");
+                    }));
             app.use(new Part(rounds::incrementAndGet));
             app.start();
 

@@ -16,15 +16,14 @@ final class Alarm implements AutoCloseable {
     static Alarm after(Duration duration, Ticker ticker, Runnable action) {
         return new Alarm(
                 Thread.ofVirtual()
-                        .start(
-                                () -> {
-                                    try {
-                                        ticker.sleep(duration);
-                                        action.run();
-                                    } catch (InterruptedException closed) {
-                                        // Closed before the timeout.
-                                    }
-                                }));
+                        .start(() -> {
+                            try {
+                                ticker.sleep(duration);
+                                action.run();
+                            } catch (InterruptedException closed) {
+                                // Closed before the timeout.
+                            }
+                        }));
     }
 
     @Override

@@ -197,14 +197,13 @@ final class Attempts {
     private Optional<Throwable> receive(Delivery delivery, CallScope scope) {
         try {
             scope.with(caller)
-                    .call(
-                            () ->
-                                    Delivery.CURRENT.call(
-                                            delivery,
-                                            () -> {
-                                                receiver.receive(delivery);
-                                                return delivery;
-                                            }));
+                    .call(() ->
+                            Delivery.CURRENT.call(
+                                    delivery,
+                                    () -> {
+                                        receiver.receive(delivery);
+                                        return delivery;
+                                    }));
             return Optional.empty();
         } catch (Throwable thrown) {
             // An Error of the receiver counts as a failed attempt: the next message may succeed.

@@ -58,13 +58,12 @@ public final class DeadLetters {
     /** Returns the oldest dead letters that match, at most {@code max}. */
     public List<Message> find(Predicate<Message> which, int max) {
         var found = new ArrayList<Message>();
-        store.scan(
-                letter -> {
-                    if (found.size() < max && which.test(letter)) {
-                        found.add(letter);
-                    }
-                    return found.size() < max ? Step.KEEP : Step.STOP;
-                });
+        store.scan(letter -> {
+            if (found.size() < max && which.test(letter)) {
+                found.add(letter);
+            }
+            return found.size() < max ? Step.KEEP : Step.STOP;
+        });
         return List.copyOf(found);
     }
 
@@ -81,14 +80,13 @@ public final class DeadLetters {
     /** Deletes the dead letters that match, and returns their number. */
     public long delete(Predicate<Message> which) {
         var deleted = new AtomicLong();
-        change(
-                letter -> {
-                    if (!which.test(letter)) {
-                        return Step.KEEP;
-                    }
-                    deleted.incrementAndGet();
-                    return Step.REMOVE;
-                });
+        change(letter -> {
+            if (!which.test(letter)) {
+                return Step.KEEP;
+            }
+            deleted.incrementAndGet();
+            return Step.REMOVE;
+        });
         return deleted.get();
     }
 

@@ -104,11 +104,9 @@ final class EventBodies {
         BooleanSupplier readsEnvelope = () -> reads(events, shape, delivery.message().body());
         return CloudEvent.leniently(delivery.message())
                 .filter(CloudEvent::isStructured)
-                .filter(
-                        event ->
-                                !reading.parts()
-                                        .takesEnvelope(
-                                                delivery.topic(), event, shape, readsEnvelope))
+                .filter(event ->
+                        !reading.parts()
+                                .takesEnvelope(delivery.topic(), event, shape, readsEnvelope))
                 .map(event -> event.data(delivery.topic()))
                 .orElse(delivery.message());
     }

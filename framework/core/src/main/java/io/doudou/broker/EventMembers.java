@@ -95,9 +95,8 @@ record EventMembers(MessageShape shape, Set<String> known, Set<String> required)
     private boolean hasNumberForText() {
         return shape.fields().stream()
                 .filter(field -> loosely(field.name()).equals("id"))
-                .anyMatch(
-                        field ->
-                                field.kind() != FieldKind.STRING && field.kind() != FieldKind.TEXT);
+                .anyMatch(field ->
+                        field.kind() != FieldKind.STRING && field.kind() != FieldKind.TEXT);
     }
 
     private static Set<String> dataNames(CloudEvent event) {

@@ -25,9 +25,7 @@ record MemoryMembers(Subscriptions<MemorySubscription> subscriptions) implements
                 .filter(subscription -> subscription.member().equals(member))
                 .findFirst()
                 .flatMap(subscription -> subscription.dispatcher().attempt(sent, progress))
-                .orElseThrow(
-                        () ->
-                                new Unreachable(
-                                        "a subscription to " + member.topic() + " has ended"));
+                .orElseThrow(() ->
+                        new Unreachable("a subscription to " + member.topic() + " has ended"));
     }
 }

@@ -72,9 +72,8 @@ public final class MessageJson {
     /** Replaces control characters, which Go allows in headers, and drops unnamed headers. */
     private static Map<String, String> clean(Map<String, String> header) {
         var clean = new TreeMap<String, String>();
-        header.forEach(
-                (name, value) ->
-                        clean.put(Message.clean(name).strip(), Message.clean(value).strip()));
+        header.forEach((name, value) ->
+                clean.put(Message.clean(name).strip(), Message.clean(value).strip()));
         clean.remove("");
         return clean;
     }

@@ -87,13 +87,12 @@ final class MessageScopeHeaders {
         scope.traceParent().ifPresent(value -> header.putIfAbsent(TRACE_PARENT, value));
         scope.traceState().ifPresent(value -> header.putIfAbsent(TRACE_STATE, value));
         scope.metadata()
-                .forEach(
-                        (name, value) -> {
-                            // A caller's metadata must not turn a message into a deletion.
-                            if (!name.equalsIgnoreCase(Message.TOMBSTONE)) {
-                                header.putIfAbsent(capitalized(name), Message.clean(value));
-                            }
-                        });
+                .forEach((name, value) -> {
+                    // A caller's metadata must not turn a message into a deletion.
+                    if (!name.equalsIgnoreCase(Message.TOMBSTONE)) {
+                        header.putIfAbsent(capitalized(name), Message.clean(value));
+                    }
+                });
         return header;
     }
 
@@ -134,17 +133,16 @@ final class MessageScopeHeaders {
         }
         var wasSent = metadataTest(header);
         var names = new ArrayList<String>(0);
-        header.forEach(
-                (name, value) -> {
-                    if (isMetadata(name.toLowerCase(Locale.ROOT))
-                            && !wasSent.test(name)
-                            && name.equals(capitalized(name))
-                            && !name.startsWith("__")
-                            && !CallScope.isCredential(name)
-                            && !BinaryHeaders.isBinary(value)) {
-                        names.add(name);
-                    }
-                });
+        header.forEach((name, value) -> {
+            if (isMetadata(name.toLowerCase(Locale.ROOT))
+                    && !wasSent.test(name)
+                    && name.equals(capitalized(name))
+                    && !name.startsWith("__")
+                    && !CallScope.isCredential(name)
+                    && !BinaryHeaders.isBinary(value)) {
+                names.add(name);
+            }
+        });
         return Collections.unmodifiableList(names);
     }
 

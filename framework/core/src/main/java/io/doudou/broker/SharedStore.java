@@ -23,11 +23,10 @@ record SharedStore(DeadLetterStore store, String topic, Optional<String> queue)
     @Override
     public long count() {
         var count = new AtomicLong();
-        scan(
-                _ -> {
-                    count.incrementAndGet();
-                    return Step.KEEP;
-                });
+        scan(_ -> {
+            count.incrementAndGet();
+            return Step.KEEP;
+        });
         return count.get();
     }
 

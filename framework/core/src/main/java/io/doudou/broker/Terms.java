@@ -134,11 +134,10 @@ public record Terms(
 
     /** Returns a copy with this queue, or with none. */
     public Terms inQueue(Optional<String> name) {
-        return with(
-                copy -> {
-                    copy.queue = name;
-                    copy.isExactName = false;
-                });
+        return with(copy -> {
+            copy.queue = name;
+            copy.isExactName = false;
+        });
     }
 
     Terms inExactQueue(String name) {
@@ -157,11 +156,10 @@ public record Terms(
 
     @Override
     public Terms backoff(Duration first, Duration max) {
-        return with(
-                copy -> {
-                    copy.backoff = first;
-                    copy.backoffMax = max;
-                });
+        return with(copy -> {
+            copy.backoff = first;
+            copy.backoffMax = max;
+        });
     }
 
     @Override

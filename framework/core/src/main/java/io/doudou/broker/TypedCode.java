@@ -36,11 +36,10 @@ record TypedCode<T>(
             pass(delivery, read(plain, reading), guard);
             return;
         }
-        Decoding.scope(
-                () -> {
-                    pass(delivery, readCharged(plain, reading), guard);
-                    return delivery;
-                });
+        Decoding.scope(() -> {
+            pass(delivery, readCharged(plain, reading), guard);
+            return delivery;
+        });
     }
 
     private void pass(Delivery delivery, T event, Handler.Guard guard) throws Exception {

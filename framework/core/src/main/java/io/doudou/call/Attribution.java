@@ -111,11 +111,10 @@ public record Attribution(@Nullable Tenant tenant, String cause, @Nullable Boole
             of(scope)
                     .withTenant(tenant)
                     .in(scope)
-                    .call(
-                            () -> {
-                                action.run();
-                                return true;
-                            });
+                    .call(() -> {
+                        action.run();
+                        return true;
+                    });
         };
     }
 

@@ -129,13 +129,12 @@ public final class Caller {
      */
     public Caller withClaims(Map<String, Object> others) {
         var kept = new HashMap<String, Object>();
-        others.forEach(
-                (key, value) -> {
-                    // A JSON null counts as an absent claim.
-                    if (value != null) {
-                        kept.put(key, value);
-                    }
-                });
+        others.forEach((key, value) -> {
+            // A JSON null counts as an absent claim.
+            if (value != null) {
+                kept.put(key, value);
+            }
+        });
         return new Caller(
                 name, roles, Map.copyOf(kept), null, authorization, expiry, tenant, hasMovedRoles);
     }
@@ -241,11 +240,10 @@ public final class Caller {
      */
     public void run(Runnable work) {
         var _ =
-                call(
-                        () -> {
-                            work.run();
-                            return this;
-                        });
+                call(() -> {
+                    work.run();
+                    return this;
+                });
     }
 
     /** Like {@link #run}, for work that has a result. */

@@ -124,15 +124,14 @@ final class ContextExecutor implements Executor {
         public void run() {
             DetachedTasks.watch();
             var cancellation = Cancellation.of(work);
-            work.call(
-                    () -> {
-                        if (cancellation == null) {
-                            code.run();
-                        } else {
-                            cancellation.runTask(code);
-                        }
-                        return this;
-                    });
+            work.call(() -> {
+                if (cancellation == null) {
+                    code.run();
+                } else {
+                    cancellation.runTask(code);
+                }
+                return this;
+            });
         }
     }
 }

@@ -16,12 +16,11 @@ final class ExecutorFrames {
 
     /** The class whose static initializer creates the executor. */
     static Optional<Class<?>> initializing() {
-        return STACK.walk(
-                frames ->
-                        frames.limit(FRAMES_MAX)
-                                .filter(frame -> frame.getMethodName().equals("<clinit>"))
-                                .findFirst()
-                                .map(StackFrame::getDeclaringClass));
+        return STACK.walk(frames ->
+                frames.limit(FRAMES_MAX)
+                        .filter(frame -> frame.getMethodName().equals("<clinit>"))
+                        .findFirst()
+                        .map(StackFrame::getDeclaringClass));
     }
 
     /** The class that adds a stage to a complete future, and so submits it too. */

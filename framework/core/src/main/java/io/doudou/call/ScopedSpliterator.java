@@ -110,10 +110,9 @@ final class ScopedSpliterator<T> extends Spliterators.AbstractSpliterator<T> {
 
     private Consumer<T> in(CallScope reader, Consumer<? super T> action) {
         return value ->
-                reader.call(
-                        () -> {
-                            action.accept(value);
-                            return this;
-                        });
+                reader.call(() -> {
+                    action.accept(value);
+                    return this;
+                });
     }
 }

@@ -104,11 +104,10 @@ public final class Tenant {
 
     /** Runs work for this tenant, with the same caller. Check the caller's rights first. */
     public void run(Runnable work) {
-        call(
-                () -> {
-                    work.run();
-                    return this;
-                });
+        call(() -> {
+            work.run();
+            return this;
+        });
     }
 
     /** Like {@link #run}, for work that has a result. A lazy {@code Stream} keeps this tenant. */

@@ -29,12 +29,11 @@ public record RecordJson<T>(String name, JsonCodec<T> codec) {
     /** Reads texts by name as the fields of a form. Null is an absent value. */
     public T readTexts(Map<String, ? extends @Nullable String> texts) {
         var present = new LinkedHashMap<String, String>();
-        texts.forEach(
-                (key, text) -> {
-                    if (text != null) {
-                        present.put(key, text);
-                    }
-                });
+        texts.forEach((key, text) -> {
+            if (text != null) {
+                present.put(key, text);
+            }
+        });
         var json = JsonWriter.write(JsonCodec.TEXTS, present);
         var problems = new Problems();
         var value = JsonReader.readTexts(json, name, JsonCodec.forRequests(codec), problems);

@@ -144,9 +144,8 @@ public final class WellKnownShapes {
                         .duration(PREFIX + "Duration")
                         .record(PREFIX + "Empty");
         wrappers()
-                .forEach(
-                        (name, kind) ->
-                                shapes.value(PREFIX + name).field("value", Cardinality.ONE, kind));
+                .forEach((name, kind) ->
+                        shapes.value(PREFIX + name).field("value", Cardinality.ONE, kind));
         shapes.value(PREFIX + "FieldMask").field("paths", Cardinality.MANY, FieldKind.STRING);
         shapes.value(STRUCT).field("fields", Cardinality.MAP, VALUE);
         shapes.value(LIST_VALUE).field("values", Cardinality.MANY, VALUE);

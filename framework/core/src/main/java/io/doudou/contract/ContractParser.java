@@ -275,14 +275,11 @@ final class ContractParser {
     }
 
     private void checkTypes(Section section) {
-        usedTypes.forEach(
-                (type, line) -> {
-                    if (!TypeNames.isKnown(type, section)) {
-                        throw error(
-                                line.number(),
-                                "the type " + Words.of(type) + " is unknown" + RESTORE);
-                    }
-                });
+        usedTypes.forEach((type, line) -> {
+            if (!TypeNames.isKnown(type, section)) {
+                throw error(line.number(), "the type " + Words.of(type) + " is unknown" + RESTORE);
+            }
+        });
         usedTypes.clear();
     }
 

@@ -75,13 +75,12 @@ final class ContractWriter {
 
     private void endLine(Map<Attribute, String> attributes) {
         new TreeMap<>(attributes)
-                .forEach(
-                        (attribute, value) -> {
-                            text.append(' ').append(Words.of(attribute));
-                            if (!value.isEmpty() || attribute == Attribute.DEFAULT) {
-                                text.append('=').append(Words.of(value));
-                            }
-                        });
+                .forEach((attribute, value) -> {
+                    text.append(' ').append(Words.of(attribute));
+                    if (!value.isEmpty() || attribute == Attribute.DEFAULT) {
+                        text.append('=').append(Words.of(value));
+                    }
+                });
         text.append('\n');
     }
 }

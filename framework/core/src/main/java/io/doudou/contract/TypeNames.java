@@ -104,11 +104,8 @@ public final class TypeNames {
     public static String anonymous(Member member, Section section) {
         var keyed =
                 KEYS.matcher(member.type())
-                        .replaceAll(
-                                key ->
-                                        section.type(key.group(1)).isPresent()
-                                                ? "map-by-enum<"
-                                                : "$0");
+                        .replaceAll(key ->
+                                section.type(key.group(1)).isPresent() ? "map-by-enum<" : "$0");
         return section.typeOf(member)
                 .map(type -> withInnermost(keyed, Words.of(type.kind())))
                 .orElse(keyed);
@@ -157,10 +154,8 @@ public final class TypeNames {
         var narrow = nonNull(writer);
         return wide.equals(narrow)
                 || WIDENINGS.stream()
-                        .anyMatch(
-                                each ->
-                                        each.contains(narrow)
-                                                && each.indexOf(narrow) < each.indexOf(wide));
+                        .anyMatch(each ->
+                                each.contains(narrow) && each.indexOf(narrow) < each.indexOf(wide));
     }
 
     /** Equal for {@link #anonymous} types that protobuf writes in the same way. */

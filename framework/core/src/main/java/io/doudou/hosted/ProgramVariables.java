@@ -60,12 +60,11 @@ public final class ProgramVariables {
     public static Map<String, String> own(String program, Map<String, String> all) {
         var prefix = prefix(program);
         var own = new TreeMap<String, String>();
-        all.forEach(
-                (name, value) -> {
-                    if (name.startsWith(prefix)) {
-                        own.put(name.substring(prefix.length()), value);
-                    }
-                });
+        all.forEach((name, value) -> {
+            if (name.startsWith(prefix)) {
+                own.put(name.substring(prefix.length()), value);
+            }
+        });
         return own;
     }
 
@@ -140,12 +139,11 @@ public final class ProgramVariables {
         programs.values().stream()
                 .flatMap(own -> own.keySet().stream().filter(name -> needsCluster(name, own)))
                 .distinct()
-                .forEach(
-                        name ->
-                                sentences.add(
-                                        name
-                                                + " needs a cluster, but one process joins none;"
-                                                + " remove it"));
+                .forEach(name ->
+                        sentences.add(
+                                name
+                                        + " needs a cluster, but one process joins none;"
+                                        + " remove it"));
         for (var name : List.of("GDD_TRANSPORT", "MICRO_TRANSPORT")) {
             if (!byValue(name, programs).keySet().stream().allMatch(it -> it.matches("|http"))) {
                 sentences.add(
@@ -161,14 +159,13 @@ public final class ProgramVariables {
                             + " it, and name the server itself in each GDD_DB_URL");
         }
         byValue("GDD_DB_URL", programs)
-                .forEach(
-                        (url, users) -> {
-                            if (users.size() > 1 && EMBEDDED_DATABASE.matcher(url).matches()) {
-                                sentences.add(
-                                        "GDD_DB_URL would give %s one database; give each its own"
-                                                .formatted(listed(users)));
-                            }
-                        });
+                .forEach((url, users) -> {
+                    if (users.size() > 1 && EMBEDDED_DATABASE.matcher(url).matches()) {
+                        sentences.add(
+                                "GDD_DB_URL would give %s one database; give each its own"
+                                        .formatted(listed(users)));
+                    }
+                });
         return sentences;
     }
 
@@ -186,11 +183,9 @@ public final class ProgramVariables {
     private static Map<String, Set<String>> byValue(
             String name, Map<String, Map<String, String>> programs) {
         var groups = new TreeMap<String, Set<String>>();
-        programs.forEach(
-                (program, own) ->
-                        groups.computeIfAbsent(
-                                        own.getOrDefault(name, "").strip(), _ -> new TreeSet<>())
-                                .add(program));
+        programs.forEach((program, own) ->
+                groups.computeIfAbsent(own.getOrDefault(name, "").strip(), _ -> new TreeSet<>())
+                        .add(program));
         return groups;
     }
 

@@ -89,13 +89,12 @@ public final class Decoding {
         if (isSmall(inputBytes + builtBytes)) {
             return;
         }
-        charged(
-                () -> {
-                    try (var meter = new Meter(share(), inputBytes)) {
-                        meter.add(builtBytes);
-                        return meter.keep(builtBytes);
-                    }
-                });
+        charged(() -> {
+            try (var meter = new Meter(share(), inputBytes)) {
+                meter.add(builtBytes);
+                return meter.keep(builtBytes);
+            }
+        });
     }
 
     /** Releases what was charged in the current scope so far. */

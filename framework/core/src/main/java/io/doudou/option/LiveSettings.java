@@ -212,29 +212,20 @@ public final class LiveSettings {
         }
         var isLive = new HashMap<String, Boolean>();
         withUsed(known.get())
-                .forEach(
-                        option ->
-                                Settings.acceptedNames(option)
-                                        .forEach(
-                                                name ->
-                                                        isLive.merge(
-                                                                name,
-                                                                option.isLive(),
-                                                                Boolean::logicalOr)));
+                .forEach(option ->
+                        Settings.acceptedNames(option)
+                                .forEach(name ->
+                                        isLive.merge(name, option.isLive(), Boolean::logicalOr)));
         return Stream.concat(texts.keySet().stream(), atStart.texts().keySet().stream())
                 .filter(name -> !Objects.equals(texts.get(name), atStart.texts().get(name)))
-                .filter(
-                        name ->
-                                isLive.containsKey(name)
-                                        ? !isLive.get(name)
-                                        : texts.containsKey(name))
+                .filter(name ->
+                        isLive.containsKey(name) ? !isLive.get(name) : texts.containsKey(name))
                 .distinct()
                 .sorted()
-                .map(
-                        name ->
-                                isLive.containsKey(name)
-                                        ? name + " has changed, but needs a restart"
-                                        : unknown(name, isLive.keySet()))
+                .map(name ->
+                        isLive.containsKey(name)
+                                ? name + " has changed, but needs a restart"
+                                : unknown(name, isLive.keySet()))
                 .toList();
     }
 

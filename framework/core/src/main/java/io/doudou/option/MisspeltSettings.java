@@ -35,11 +35,10 @@ public final class MisspeltSettings {
 
     private static Stream<String> slips(String prefix, Stream<String> names, List<String> known) {
         return names.filter(name -> !known.contains(name))
-                .flatMap(
-                        name ->
-                                NearestName.of(name, known).stream()
-                                        .filter(meant -> NearestName.isSlip(name, meant))
-                                        .map(meant -> warning(prefix + name, prefix + meant)));
+                .flatMap(name ->
+                        NearestName.of(name, known).stream()
+                                .filter(meant -> NearestName.isSlip(name, meant))
+                                .map(meant -> warning(prefix + name, prefix + meant)));
     }
 
     private static String warning(String written, String meant) {

@@ -335,16 +335,11 @@ public final class Settings {
     public boolean hasNameEnding(String end) {
         return program.keySet().stream().anyMatch(key -> key.endsWith(end))
                 || sources(false).stream()
-                        .anyMatch(
-                                each ->
-                                        each.texts().keySet().stream()
-                                                .anyMatch(
-                                                        key ->
-                                                                key.endsWith(end)
-                                                                        || key.endsWith(
-                                                                                end
-                                                                                        + SecretFiles
-                                                                                                .SUFFIX)));
+                        .anyMatch(each ->
+                                each.texts().keySet().stream()
+                                        .anyMatch(key ->
+                                                key.endsWith(end)
+                                                        || key.endsWith(end + SecretFiles.SUFFIX)));
     }
 
     /**
@@ -439,11 +434,10 @@ public final class Settings {
     private Optional<String> finalSpace(Option<?> option) {
         return chosen(option)
                 .filter(found -> found.isPath() && files.endsInSpace(found.text(), found.origin()))
-                .map(
-                        found ->
-                                found.origin()
-                                        + " names a file whose text ends in a space, which counts"
-                                        + " as part of the value; if it is not, remove it");
+                .map(found ->
+                        found.origin()
+                                + " names a file whose text ends in a space, which counts"
+                                + " as part of the value; if it is not, remove it");
     }
 
     /** For a name with {@code GDD_}, the warning of unknown names says so. */

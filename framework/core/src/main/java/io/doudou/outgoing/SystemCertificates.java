@@ -63,11 +63,8 @@ record SystemCertificates(List<String> names, TrustedCertificates authorities) {
                 && alternatives.stream()
                         .filter(it -> it.get(0).equals(DNS))
                         .map(it -> String.valueOf(it.get(1)))
-                        .anyMatch(
-                                own ->
-                                        names.stream()
-                                                .anyMatch(
-                                                        it -> covers(it, own) || covers(own, it)));
+                        .anyMatch(own ->
+                                names.stream().anyMatch(it -> covers(it, own) || covers(own, it)));
     }
 
     private static boolean covers(String pattern, String name) {

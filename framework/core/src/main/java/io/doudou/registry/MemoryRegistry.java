@@ -91,10 +91,8 @@ final class MemoryRegistry implements Registry {
     public synchronized List<String> list() {
         requireOpen();
         return registrations.entrySet().stream()
-                .filter(
-                        nodes ->
-                                nodes.getValue().values().stream()
-                                        .anyMatch(NodeRegistration::isListed))
+                .filter(nodes ->
+                        nodes.getValue().values().stream().anyMatch(NodeRegistration::isListed))
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -61,11 +61,10 @@ final class MergedRegistry implements Registry {
     }
 
     private void each(Consumer<Registry> action) {
-        results(
-                part -> {
-                    action.accept(part);
-                    return true;
-                });
+        results(part -> {
+            action.accept(part);
+            return true;
+        });
     }
 
     @Override

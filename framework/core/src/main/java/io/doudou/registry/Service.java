@@ -77,12 +77,11 @@ public record Service(
         var lacking =
                 names.stream().filter(each -> !own.contains(each)).collect(Collectors.joining(","));
         return nodes.stream()
-                .map(
-                        node -> {
-                            var marked = new HashMap<>(node.metadata());
-                            marked.merge(LACKS, lacking, (before, more) -> before + "," + more);
-                            return new Node(node.id(), node.address(), marked);
-                        });
+                .map(node -> {
+                    var marked = new HashMap<>(node.metadata());
+                    marked.merge(LACKS, lacking, (before, more) -> before + "," + more);
+                    return new Node(node.id(), node.address(), marked);
+                });
     }
 
     private Set<String> endpointNames() {

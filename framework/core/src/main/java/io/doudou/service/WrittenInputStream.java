@@ -32,12 +32,8 @@ final class WrittenInputStream extends InputStream {
     WrittenInputStream(Download.Writer writer) {
         var scope = withoutDeadline(CallScope.current());
         this.chunks =
-                Source.<byte[]>from(
-                                sink ->
-                                        scope.call(
-                                                () ->
-                                                        WriterSources.around(
-                                                                () -> write(writer, sink))))
+                Source.<byte[]>from(sink ->
+                                scope.call(() -> WriterSources.around(() -> write(writer, sink))))
                         .ahead(CHUNKS_AHEAD);
     }
 

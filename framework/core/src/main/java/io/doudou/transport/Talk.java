@@ -109,22 +109,21 @@ public final class Talk implements Conversation {
 
     /** Handles a frame of the other side. Never blocks. */
     public void heard(Said frame) {
-        change(
-                () -> {
-                    lastFrameNanos = ticker.nanos();
-                    switch (frame) {
-                        case Said.Item(var number, var message) -> item(number, message);
-                        case Said.Taken(var count) -> acknowledged(count);
-                        case Said.End(var count) -> ended(count);
-                        case Said.Done(var count) -> {
-                            isPeerDone = true;
-                            ended(count);
-                        }
-                        case Said.Left() -> failed("left");
-                        case Said.Failed(var reason) -> failed("failed: " + reason);
-                        case Said.Alive() -> {}
-                    }
-                });
+        change(() -> {
+            lastFrameNanos = ticker.nanos();
+            switch (frame) {
+                case Said.Item(var number, var message) -> item(number, message);
+                case Said.Taken(var count) -> acknowledged(count);
+                case Said.End(var count) -> ended(count);
+                case Said.Done(var count) -> {
+                    isPeerDone = true;
+                    ended(count);
+                }
+                case Said.Left() -> failed("left");
+                case Said.Failed(var reason) -> failed("failed: " + reason);
+                case Said.Alive() -> {}
+            }
+        });
     }
 
     /** The other side sent an invalid frame, which ends the stream. Never blocks. */

@@ -48,13 +48,12 @@ class LargeEventsTest {
         var any = JsonCodec.<Object>of(JsonReader::any, JsonWriter::any);
         var receiver = Listeners.none().json("rows", any, typed).list().getFirst().receiver();
         var delivery = new Delivery("rows", Message.of("[" + "{},".repeat(objects) + "{}]"), 1);
-        return catchThrowable(
-                () ->
-                        Decoding.within(
-                                budget,
-                                () -> {
-                                    receiver.receive(delivery);
-                                    return delivery;
-                                }));
+        return catchThrowable(() ->
+                Decoding.within(
+                        budget,
+                        () -> {
+                            receiver.receive(delivery);
+                            return delivery;
+                        }));
     }
 }

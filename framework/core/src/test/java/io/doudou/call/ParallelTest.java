@@ -61,13 +61,12 @@ class ParallelTest {
     @Test
     void aChainOfStagesKeepsItsCaller() throws Exception {
         var last =
-                ADA.call(
-                        () -> {
-                            var executor = Parallel.executor();
-                            return supplyAsync(() -> 1, executor)
-                                    .thenComposeAsync(_ -> supplyAsync(() -> 2, executor), executor)
-                                    .thenApplyAsync(_ -> Caller.current(), executor);
-                        });
+                ADA.call(() -> {
+                    var executor = Parallel.executor();
+                    return supplyAsync(() -> 1, executor)
+                            .thenComposeAsync(_ -> supplyAsync(() -> 2, executor), executor)
+                            .thenApplyAsync(_ -> Caller.current(), executor);
+                });
 
         assertThat(last.get()).isEqualTo(ADA);
     }
@@ -103,19 +102,13 @@ class ParallelTest {
         var ofTenant = Tenant.of("acme").call(Parallel::executor);
         var done = completedFuture(1);
 
-        assertThatThrownBy(
-                        () ->
-                                BOB.call(() -> done.thenApplyAsync(_ -> Caller.current(), ofUser))
-                                        .get())
+        assertThatThrownBy(() ->
+                        BOB.call(() -> done.thenApplyAsync(_ -> Caller.current(), ofUser)).get())
                 .hasMessageContaining("create it where you add the stage");
-        assertThatThrownBy(
-                        () ->
-                                Tenant.of("bolt")
-                                        .call(
-                                                () ->
-                                                        done.thenApplyAsync(
-                                                                _ -> Tenant.current(), ofTenant))
-                                        .get())
+        assertThatThrownBy(() ->
+                        Tenant.of("bolt")
+                                .call(() -> done.thenApplyAsync(_ -> Tenant.current(), ofTenant))
+                                .get())
                 .hasMessageContaining("create it where you add the stage");
     }
 
@@ -171,10 +164,9 @@ class ParallelTest {
     void aStageKeepsItsCallerAfterATaskAndAStageOfAnother() throws Exception {
         var loaded = new CompletableFuture<Integer>();
         var rate =
-                BOB.call(
-                        () ->
-                                supplyAsync(loaded::join, Parallel.executor())
-                                        .thenApplyAsync(it -> it, Parallel.executor()));
+                BOB.call(() ->
+                        supplyAsync(loaded::join, Parallel.executor())
+                                .thenApplyAsync(it -> it, Parallel.executor()));
         var stage = ADA.call(() -> rate.thenApplyAsync(_ -> Caller.current(), Parallel.executor()));
 
         loaded.complete(1);
@@ -187,12 +179,11 @@ class ParallelTest {
         var rate = new CompletableFuture<Integer>();
         var stage =
                 Tenant.of("acme")
-                        .call(
-                                () -> {
-                                    var own = Parallel.executor();
-                                    return rate.thenApplyAsync(it -> it, own)
-                                            .thenApplyAsync(_ -> Tenant.current(), own);
-                                });
+                        .call(() -> {
+                            var own = Parallel.executor();
+                            return rate.thenApplyAsync(it -> it, own)
+                                    .thenApplyAsync(_ -> Tenant.current(), own);
+                        });
 
         Tenant.of("bolt").run(() -> rate.complete(1));
 
@@ -233,13 +224,12 @@ class ParallelTest {
         var iterator = ADA.call(() -> Stream.of(1).map(_ -> Caller.current()).iterator());
         var ofList = List.of(1).listIterator();
 
-        BOB.run(
-                () -> {
-                    assertThat(numbers.sum()).isEqualTo('a');
-                    assertThat(optional.orElseThrow()).containsExactly(ADA);
-                    assertThat(iterator).toIterable().containsExactly(ADA);
-                    assertThat((Object) ADA.call(() -> ofList)).isSameAs(ofList);
-                });
+        BOB.run(() -> {
+            assertThat(numbers.sum()).isEqualTo('a');
+            assertThat(optional.orElseThrow()).containsExactly(ADA);
+            assertThat(iterator).toIterable().containsExactly(ADA);
+            assertThat((Object) ADA.call(() -> ofList)).isSameAs(ofList);
+        });
     }
 
     @Test
@@ -277,21 +267,17 @@ class ParallelTest {
             Collections.shuffle(amounts, random);
             var key = new OnceScope.Seed(new byte[1], new byte[1]);
             new OnceScope("pay", key, () -> "", true, _ -> {})
-                    .call(
-                            () -> {
-                                try (var tasks = Parallel.executor()) {
-                                    amounts.forEach(
-                                            amount ->
-                                                    tasks.submit(
-                                                            () ->
-                                                                    charge(
-                                                                            amount,
-                                                                            random.nextDouble()
-                                                                                    < failures,
-                                                                            stored)));
-                                }
-                                return true;
-                            });
+                    .call(() -> {
+                        try (var tasks = Parallel.executor()) {
+                            amounts.forEach(amount ->
+                                    tasks.submit(() ->
+                                            charge(
+                                                    amount,
+                                                    random.nextDouble() < failures,
+                                                    stored)));
+                        }
+                        return true;
+                    });
         }
 
         assertThat(stored.values())

@@ -14,11 +14,10 @@ class UninterruptibleTest {
     void anInterruptWaitsUntilTheWorkHasEnded() {
         var caller = Thread.currentThread();
         boolean wasWorkInterrupted =
-                Uninterruptible.call(
-                        () -> {
-                            caller.interrupt();
-                            return Thread.currentThread().isInterrupted();
-                        });
+                Uninterruptible.call(() -> {
+                    caller.interrupt();
+                    return Thread.currentThread().isInterrupted();
+                });
         assertThat(Thread.interrupted()).isTrue();
         assertThat(wasWorkInterrupted).isFalse();
     }

@@ -76,13 +76,10 @@ class ChargedReadersTest {
     @Test
     void alternativesThatWereOnlyTriedDoNotAddUp() throws Exception {
         var codec =
-                codec(
-                        in ->
-                                in.list(
-                                        each ->
-                                                each.<String>fitting(
-                                                        "must fit",
-                                                        List.of(this::row, this::row, this::row))));
+                codec(in ->
+                        in.list(each ->
+                                each.<String>fitting(
+                                        "must fit", List.of(this::row, this::row, this::row))));
         assertThat(charged(() -> JsonReader.read(list("{}", 20_000), "", codec, problems)))
                 .hasSize(20_000);
     }
@@ -113,12 +110,11 @@ class ChargedReadersTest {
     }
 
     private JsonCodec<List<String>> limited() {
-        return codec(
-                in -> {
-                    var rows = in.atMost(100, RULE).list(this::row);
-                    in.check(rows.size() <= 100, RULE);
-                    return rows;
-                });
+        return codec(in -> {
+            var rows = in.atMost(100, RULE).list(this::row);
+            in.check(rows.size() <= 100, RULE);
+            return rows;
+        });
     }
 
     private String row(JsonReader in) {

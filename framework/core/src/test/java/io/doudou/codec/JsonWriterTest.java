@@ -26,22 +26,21 @@ class JsonWriterTest {
     @Test
     void commasAppearOnlyBetweenValues() {
         var json =
-                write(
-                        out -> {
-                            out.beginObject();
-                            out.name("type");
-                            out.value("a");
-                            out.name(Order.FIELDS, 1);
-                            out.list(List.of(1L, 2L), JsonWriter::value);
-                            out.name(Order.FIELDS, 4);
-                            out.map(Map.<String, String>of(), JsonWriter::value);
-                            out.name(Order.FIELDS, 2);
-                            out.list(List.of(List.of(), List.of()), JsonWriterTest::writeList);
-                            out.name("last");
-                            out.beginObject();
-                            out.endObject();
-                            out.endObject();
-                        });
+                write(out -> {
+                    out.beginObject();
+                    out.name("type");
+                    out.value("a");
+                    out.name(Order.FIELDS, 1);
+                    out.list(List.of(1L, 2L), JsonWriter::value);
+                    out.name(Order.FIELDS, 4);
+                    out.map(Map.<String, String>of(), JsonWriter::value);
+                    out.name(Order.FIELDS, 2);
+                    out.list(List.of(List.of(), List.of()), JsonWriterTest::writeList);
+                    out.name("last");
+                    out.beginObject();
+                    out.endObject();
+                    out.endObject();
+                });
         assertThat(json)
                 .isEqualTo(
                         "{\"type\":\"a\",\"size\":[1,2],\"tags\":{},\"price\":[[],[]],\"last\":{}}");

@@ -169,18 +169,15 @@ class CheckTest {
     }
 
     private static void respondOnce(ServerSocket server, String status) {
-        Thread.startVirtualThread(
-                () -> {
-                    try (var connection = server.accept()) {
-                        connection.getInputStream().read(new byte[1000]);
-                        var head = "HTTP/1.1 %s\r\nContent-Length: 0\r\nLocation: /\r\n\r\n";
-                        connection
-                                .getOutputStream()
-                                .write(head.formatted(status).getBytes(US_ASCII));
-                    } catch (IOException gone) {
-                        throw new AssertionError(gone);
-                    }
-                });
+        Thread.startVirtualThread(() -> {
+            try (var connection = server.accept()) {
+                connection.getInputStream().read(new byte[1000]);
+                var head = "HTTP/1.1 %s\r\nContent-Length: 0\r\nLocation: /\r\n\r\n";
+                connection.getOutputStream().write(head.formatted(status).getBytes(US_ASCII));
+            } catch (IOException gone) {
+                throw new AssertionError(gone);
+            }
+        });
     }
 
     private static void run(Check check) throws Exception {

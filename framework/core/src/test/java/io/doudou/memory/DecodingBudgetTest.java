@@ -50,13 +50,12 @@ class DecodingBudgetTest {
                 impatient,
                 () -> {
                     Decoding.charge(30 * MIB);
-                    Decoding.scope(
-                            () -> {
-                                Decoding.charge(60 * MIB);
-                                Decoding.release();
-                                Decoding.charge(60 * MIB);
-                                return 0;
-                            });
+                    Decoding.scope(() -> {
+                        Decoding.charge(60 * MIB);
+                        Decoding.release();
+                        Decoding.charge(60 * MIB);
+                        return 0;
+                    });
                     assertThat(status(impatient, 70)).isEqualTo(200);
                     return assertThat(status(impatient, 71)).isEqualTo(503);
                 });

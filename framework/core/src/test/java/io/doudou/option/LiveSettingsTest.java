@@ -118,10 +118,9 @@ SHOP_CHECKOUT=off;SHOP_LIMIT=10  | no longer ends with a line break
     void oneFollowerRefusesForAll() {
         var adopted = new AtomicBoolean();
         live.follow(_ -> () -> adopted.set(true));
-        live.follow(
-                _ -> {
-                    throw new IllegalArgumentException("no such route");
-                });
+        live.follow(_ -> {
+            throw new IllegalArgumentException("no such route");
+        });
 
         assertThatThrownBy(() -> save("SHOP_LIMIT=5\n")).hasMessage("no such route");
         assertThat(adopted).isFalse();

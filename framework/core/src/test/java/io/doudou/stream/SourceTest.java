@@ -52,11 +52,8 @@ class SourceTest {
     void anotherThreadMayPutValuesAndEndsWhenTheSourceIsClosed() throws Exception {
         var ended = new CountDownLatch(1);
         try (var source =
-                Source.<Integer>from(
-                        sink ->
-                                Thread.ofVirtual()
-                                        .start(() -> countUntilClosed(sink, ended))
-                                        .join())) {
+                Source.<Integer>from(sink ->
+                        Thread.ofVirtual().start(() -> countUntilClosed(sink, ended)).join())) {
             for (int i = 0; i < 1000; i++) {
                 assertThat(source.next()).isEqualTo(i);
             }
@@ -80,13 +77,12 @@ class SourceTest {
 
     /** An endless source of the numbers that {@code made} counts. */
     private static Source<Integer> counting(AtomicInteger made, Runnable afterEach) {
-        return Source.from(
-                sink -> {
-                    while (true) {
-                        sink.put(made.incrementAndGet());
-                        afterEach.run();
-                    }
-                });
+        return Source.from(sink -> {
+            while (true) {
+                sink.put(made.incrementAndGet());
+                afterEach.run();
+            }
+        });
     }
 
     @Test
@@ -119,19 +115,17 @@ class SourceTest {
     void aProducersExceptionIsThrownOnEveryRead() {
         var fault = new Fault(409, "full", "No more.");
         var source =
-                Source.<Integer>from(
-                        sink -> {
-                            sink.put(1);
-                            throw fault;
-                        });
+                Source.<Integer>from(sink -> {
+                    sink.put(1);
+                    throw fault;
+                });
         assertThat(source.next()).isEqualTo(1);
         assertThatThrownBy(source::next).isSameAs(fault);
         assertThatThrownBy(source::next).isSameAs(fault);
         var checked =
-                Source.<Integer>from(
-                        sink -> {
-                            throw new IOException("disk");
-                        });
+                Source.<Integer>from(sink -> {
+                    throw new IOException("disk");
+                });
         assertThatThrownBy(checked::next)
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("java.io.IOException: disk");
@@ -143,16 +137,15 @@ class SourceTest {
         var waits = new CountDownLatch(1);
         var interrupted = new CountDownLatch(1);
         var source =
-                Source.<Integer>from(
-                        sink -> {
-                            waits.countDown();
-                            try {
-                                new CountDownLatch(1).await();
-                            } catch (InterruptedException closed) {
-                                interrupted.countDown();
-                                throw closed;
-                            }
-                        });
+                Source.<Integer>from(sink -> {
+                    waits.countDown();
+                    try {
+                        new CountDownLatch(1).await();
+                    } catch (InterruptedException closed) {
+                        interrupted.countDown();
+                        throw closed;
+                    }
+                });
         var read = new ArrayList<Integer>();
         var reader = Thread.ofVirtual().start(() -> source.forEach(read::add));
         waits.await();

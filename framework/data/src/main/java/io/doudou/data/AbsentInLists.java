@@ -36,11 +36,10 @@ final class AbsentInLists {
     private static boolean isListing(Stream<StackWalker.StackFrame> frames) {
         return frames.dropWhile(frame -> isOf(frame, "io.doudou.data."))
                 .takeWhile(frame -> isOf(frame, "org.jooq.") || isOf(frame, "java."))
-                .anyMatch(
-                        frame ->
-                                frame.getMethodName().equals("fetchInto")
-                                        || (frame.getMethodName().equals("into")
-                                                && isOf(frame, "org.jooq.impl.ResultImpl")));
+                .anyMatch(frame ->
+                        frame.getMethodName().equals("fetchInto")
+                                || (frame.getMethodName().equals("into")
+                                        && isOf(frame, "org.jooq.impl.ResultImpl")));
     }
 
     private static boolean isOf(StackWalker.StackFrame frame, String prefix) {

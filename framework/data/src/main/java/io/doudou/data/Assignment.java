@@ -44,10 +44,8 @@ record Assignment(Field<?> target, @Nullable Field<?> value) {
 
     static List<Assignment> paired(List<? extends Field<?>> targets, List<Field<?>> values) {
         return IntStream.range(0, targets.size())
-                .mapToObj(
-                        i ->
-                                new Assignment(
-                                        targets.get(i), i < values.size() ? values.get(i) : null))
+                .mapToObj(i ->
+                        new Assignment(targets.get(i), i < values.size() ? values.get(i) : null))
                 .toList();
     }
 

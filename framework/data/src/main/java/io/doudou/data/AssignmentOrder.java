@@ -43,10 +43,8 @@ record AssignmentOrder(Statements statements) implements VisitListener {
             return other.index != index
                     && !other.reads.isEmpty()
                     && Assignment.fields(target).stream()
-                            .anyMatch(
-                                    it ->
-                                            other.reads.contains(
-                                                    it.getName().toLowerCase(Locale.ROOT)));
+                            .anyMatch(it ->
+                                    other.reads.contains(it.getName().toLowerCase(Locale.ROOT)));
         }
     }
 
@@ -80,9 +78,8 @@ record AssignmentOrder(Statements statements) implements VisitListener {
             return Optional.empty();
         }
         var steps = new ArrayList<Step>();
-        set.forEach(
-                (target, value) ->
-                        steps.add(new Step(steps.size(), target, value, namesIn(value, repeated))));
+        set.forEach((target, value) ->
+                steps.add(new Step(steps.size(), target, value, namesIn(value, repeated))));
         var ordered = readersFirst(steps);
         if (List.copyOf(ordered.keySet()).equals(List.copyOf(set.keySet()))) {
             return Optional.empty();
@@ -119,16 +116,14 @@ record AssignmentOrder(Statements statements) implements VisitListener {
     private static Map<FieldOrRow, FieldOrRowOrSelect> withoutRows(
             Map<? extends FieldOrRow, ? extends FieldOrRowOrSelect> set) {
         var single = new LinkedHashMap<FieldOrRow, FieldOrRowOrSelect>();
-        set.forEach(
-                (target, value) -> {
-                    if (target instanceof org.jooq.Row columns
-                            && value instanceof org.jooq.Row values) {
-                        IntStream.range(0, columns.size())
-                                .forEach(i -> single.put(columns.fields()[i], values.fields()[i]));
-                    } else {
-                        single.put(target, value);
-                    }
-                });
+        set.forEach((target, value) -> {
+            if (target instanceof org.jooq.Row columns && value instanceof org.jooq.Row values) {
+                IntStream.range(0, columns.size())
+                        .forEach(i -> single.put(columns.fields()[i], values.fields()[i]));
+            } else {
+                single.put(target, value);
+            }
+        });
         return single;
     }
 
@@ -140,11 +135,10 @@ record AssignmentOrder(Statements statements) implements VisitListener {
             waiting.stream()
                     .filter(step -> waiting.stream().noneMatch(step::changesWhatIsReadBy))
                     .findFirst()
-                    .ifPresent(
-                            next -> {
-                                waiting.removeIf(it -> it.index() == next.index());
-                                ordered.put(next.target(), next.value());
-                            });
+                    .ifPresent(next -> {
+                        waiting.removeIf(it -> it.index() == next.index());
+                        ordered.put(next.target(), next.value());
+                    });
         }
         return ordered;
     }

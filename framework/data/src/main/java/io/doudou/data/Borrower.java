@@ -25,12 +25,11 @@ enum Borrower {
      */
     static Borrower ofStack() {
         return StackWalker.getInstance()
-                .walk(
-                        frames ->
-                                frames.limit(FRAMES_MAX)
-                                        .map(Borrower::of)
-                                        .filter(each -> each != OTHER)
-                                        .findFirst())
+                .walk(frames ->
+                        frames.limit(FRAMES_MAX)
+                                .map(Borrower::of)
+                                .filter(each -> each != OTHER)
+                                .findFirst())
                 .orElse(OTHER);
     }
 

@@ -26,21 +26,19 @@ final class BuiltForTenant {
         }
         return Tenant.find()
                 .filter(tenant -> !tenant.equals(Tenant.ALL))
-                .map(
-                        tenant -> {
-                            var configuration = plain.configuration().derive();
-                            configuration.data(BuiltForTenant.class, tenant);
-                            return DSL.using(configuration);
-                        });
+                .map(tenant -> {
+                    var configuration = plain.configuration().derive();
+                    configuration.data(BuiltForTenant.class, tenant);
+                    return DSL.using(configuration);
+                });
     }
 
     static ExecuteListener check(TenantTables tables) {
-        return ExecuteListener.onStart(
-                context -> {
-                    for (var query : context.batchQueries()) {
-                        check(query, tables);
-                    }
-                });
+        return ExecuteListener.onStart(context -> {
+            for (var query : context.batchQueries()) {
+                check(query, tables);
+            }
+        });
     }
 
     private static void check(@Nullable Query query, TenantTables tables) {

@@ -11,10 +11,8 @@ final class CallSites {
 
     static String caller() {
         return StackWalker.getInstance()
-                .walk(
-                        frames ->
-                                frames.filter(frame -> !isLibrary(frame.getClassName()))
-                                        .findFirst())
+                .walk(frames ->
+                        frames.filter(frame -> !isLibrary(frame.getClassName())).findFirst())
                 .map(Object::toString)
                 .orElse(UNKNOWN);
     }

@@ -232,10 +232,8 @@ public final class Column<T> {
     /** The name of the sequence that inserts take its values from, where that applies. */
     Optional<String> sequence(Dialect dialect) {
         return Optional.of(sequence)
-                .filter(
-                        it ->
-                                !it.isEmpty()
-                                        && (dialect == Dialect.POSTGRES || dialect == Dialect.H2));
+                .filter(it ->
+                        !it.isEmpty() && (dialect == Dialect.POSTGRES || dialect == Dialect.H2));
     }
 
     /** The plain value that one of this column stands for: see {@link WrappedType}. */

@@ -122,11 +122,10 @@ record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
     /** They may be given by their names alone. */
     private static List<QueryPart> columnsOfUsing(QOM.QualifiedJoin<?, ?> join) {
         return join.$using().stream()
-                .flatMap(
-                        it ->
-                                Stream.<QueryPart>concat(
-                                        Stream.of(it),
-                                        Stream.ofNullable(join.$table2().field(it.getName()))))
+                .flatMap(it ->
+                        Stream.<QueryPart>concat(
+                                Stream.of(it),
+                                Stream.ofNullable(join.$table2().field(it.getName()))))
                 .toList();
     }
 

@@ -127,12 +127,11 @@ final class ConnectionChanges {
             return !needsClosing;
         }
         try {
-            Interrupts.deferring(
-                    () -> {
-                        borrowed.setAutoCommit(true);
-                        execute();
-                        undoInDriver.run();
-                    });
+            Interrupts.deferring(() -> {
+                borrowed.setAutoCommit(true);
+                execute();
+                undoInDriver.run();
+            });
             return true;
         } catch (SQLException failure) {
             LOG.log(Level.DEBUG, "a connection could not be reset, so it is closed", failure);

@@ -366,11 +366,10 @@ public final class Database implements Resource {
 
     /** As {@link #unchecked(Work)}, for work without a result. */
     public <X extends Throwable> void unchecked(Action<X> action) throws X {
-        this.<Boolean, X>unchecked(
-                () -> {
-                    action.run();
-                    return true;
-                });
+        this.<Boolean, X>unchecked(() -> {
+            action.run();
+            return true;
+        });
     }
 
     /** Records a tracing span for each statement from now on. */

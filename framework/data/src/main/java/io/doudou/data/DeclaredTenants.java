@@ -169,12 +169,11 @@ final class DeclaredTenants {
         return Stream.concat(
                 objects(table.get("columns"))
                         .filter(it -> it.containsKey("tenant"))
-                        .map(
-                                it ->
-                                        new Declared(
-                                                name,
-                                                TenantExposure.bare(name),
-                                                String.valueOf(it.get("name")))),
+                        .map(it ->
+                                new Declared(
+                                        name,
+                                        TenantExposure.bare(name),
+                                        String.valueOf(it.get("name")))),
                 objects(table.get("children")).flatMap(DeclaredTenants::withChildren));
     }
 

@@ -88,11 +88,9 @@ record DialectTraps(Statements statements) implements VisitListener {
     private static boolean mayRepeat(Field<?> field, RecordTable<?> table, List<String> given) {
         boolean isNew =
                 table.declaration(field)
-                        .filter(
-                                it ->
-                                        it.is(Trait.GENERATED)
-                                                || (it.is(Trait.NULLABLE)
-                                                        && !it.is(Trait.NOT_INSERTED)))
+                        .filter(it ->
+                                it.is(Trait.GENERATED)
+                                        || (it.is(Trait.NULLABLE) && !it.is(Trait.NOT_INSERTED)))
                         .isPresent();
         return PlainValues.type(field) != UUID.class
                 && (given.containsAll(names(List.of(field))) || !isNew);
@@ -111,10 +109,8 @@ record DialectTraps(Statements statements) implements VisitListener {
     private static boolean isFloored(Field<?> field, VisitContext visit) {
         return field instanceof QOM.Div
                 && Stream.of(visit.queryParts())
-                        .anyMatch(
-                                it ->
-                                        it instanceof QOM.Floor<?> floor
-                                                && floor.$value().equals(field));
+                        .anyMatch(it ->
+                                it instanceof QOM.Floor<?> floor && floor.$value().equals(field));
     }
 
     private void check(Map<? extends FieldOrRow, ? extends FieldOrRowOrSelect> set) {

@@ -126,11 +126,8 @@ final class DriverSource {
 
     private Connection connect() throws SQLException {
         var connection =
-                login.connect(
-                        current ->
-                                taken == null
-                                        ? MariaDbTls.connect(current, this::open)
-                                        : open(current));
+                login.connect(current ->
+                        taken == null ? MariaDbTls.connect(current, this::open) : open(current));
         try {
             if (isOwnLogin()) {
                 limits.beginSetUp(connection);
@@ -167,10 +164,9 @@ final class DriverSource {
         } catch (SQLException failure) {
             boolean isSilence =
                     FailureCodes.causes(failure)
-                            .anyMatch(
-                                    cause ->
-                                            cause instanceof SocketTimeoutException
-                                                    || cause instanceof NoRouteToHostException);
+                            .anyMatch(cause ->
+                                    cause instanceof SocketTimeoutException
+                                            || cause instanceof NoRouteToHostException);
             throw isSilence ? new NoResponse(address, failure) : failure;
         }
     }

@@ -52,10 +52,9 @@ final class EnumValues {
         Function<V, E> constantOf =
                 value ->
                         Optional.ofNullable(byValue.get(value))
-                                .orElseThrow(
-                                        () ->
-                                                new IllegalArgumentException(
-                                                        "no constant has the value " + value));
+                                .orElseThrow(() ->
+                                        new IllegalArgumentException(
+                                                "no constant has the value " + value));
         return new WrappedType<>(type, values, constantOf, valueOf);
     }
 }

@@ -60,10 +60,8 @@ final class Fills<R> {
         }
         var values = ValueCells.of(dao, row);
         return IntStream.range(0, values.size())
-                .anyMatch(
-                        i ->
-                                columns.get(i).is(Trait.KEY)
-                                        && needsUuid(columns.get(i), values.get(i)));
+                .anyMatch(i ->
+                        columns.get(i).is(Trait.KEY) && needsUuid(columns.get(i), values.get(i)));
     }
 
     private R filled(R row, boolean isNew) {

@@ -55,10 +55,9 @@ final class ForeignJooq {
 
     private static boolean isCalledByJooq() {
         return StackWalker.getInstance()
-                .walk(
-                        frames ->
-                                frames.limit(FRAMES_MAX)
-                                        .anyMatch(it -> it.getClassName().startsWith(WRAPPERS)));
+                .walk(frames ->
+                        frames.limit(FRAMES_MAX)
+                                .anyMatch(it -> it.getClassName().startsWith(WRAPPERS)));
     }
 
     private void report(String table) {

@@ -54,18 +54,16 @@ public final class Housekeeping {
             return database.transaction(() -> work.get());
         }
         if (database.dialect() == Dialect.POSTGRES) {
-            return database.transaction(
-                    () -> {
-                        essential(
-                                database,
-                                connection ->
-                                        Jdbc.execute(
-                                                connection,
-                                                "set transaction "
-                                                        + postgresTerms(
-                                                                database, postgresSettings)));
-                        return work.get();
-                    });
+            return database.transaction(() -> {
+                essential(
+                        database,
+                        connection ->
+                                Jdbc.execute(
+                                        connection,
+                                        "set transaction "
+                                                + postgresTerms(database, postgresSettings)));
+                return work.get();
+            });
         }
         return database.transaction(
                 TERMS,

@@ -38,21 +38,20 @@ final class JooqContext extends DefaultDSLContext {
 
     @Override
     public <T> T connectionResult(ConnectionCallable<T> work) {
-        return super.connectionResult(
-                connection -> {
-                    var lent = LentConnection.behind(connection);
-                    if (lent == null) {
-                        return work.run(connection);
-                    }
-                    try {
-                        T result = work.run(connection);
-                        lent.close(true);
-                        return result;
-                    } catch (TranslatedFailure refusal) {
-                        throw refusal.translation();
-                    } finally {
-                        lent.close(false);
-                    }
-                });
+        return super.connectionResult(connection -> {
+            var lent = LentConnection.behind(connection);
+            if (lent == null) {
+                return work.run(connection);
+            }
+            try {
+                T result = work.run(connection);
+                lent.close(true);
+                return result;
+            } catch (TranslatedFailure refusal) {
+                throw refusal.translation();
+            } finally {
+                lent.close(false);
+            }
+        });
     }
 }

@@ -57,10 +57,8 @@ final class JsonMerge {
     /** That looks like removing one record and adding another, which must not be refused. */
     private boolean mayHaveMovedAndChanged() {
         return arrived.stream()
-                .anyMatch(
-                        it ->
-                                it instanceof Members record
-                                        && removedTypes.contains(record.fields()));
+                .anyMatch(it ->
+                        it instanceof Members record && removedTypes.contains(record.fields()));
     }
 
     static UnfitValue uncertain(String reason) {

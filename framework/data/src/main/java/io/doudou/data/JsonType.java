@@ -105,10 +105,9 @@ sealed class JsonType<T> extends ColumnType<T> permits ArrayType {
     boolean canKeepUnknown(T value) {
         return JsonTree.of(codec, value)
                 .parts()
-                .anyMatch(
-                        part ->
-                                part instanceof Constant
-                                        || (part instanceof Members members && !members.isMap()));
+                .anyMatch(part ->
+                        part instanceof Constant
+                                || (part instanceof Members members && !members.isMap()));
     }
 
     /**

@@ -227,12 +227,10 @@ record KeyedRows<R, K>(
         var found = ValueCells.of(dao, stored);
         var given = ValueCells.of(dao, row);
         return columns.stream()
-                .allMatch(
-                        column -> {
-                            int index = sql.columns().indexOf(column);
-                            return Objects.deepEquals(
-                                    found.get(index), stored(column, given.get(index)));
-                        });
+                .allMatch(column -> {
+                    int index = sql.columns().indexOf(column);
+                    return Objects.deepEquals(found.get(index), stored(column, given.get(index)));
+                });
     }
 
     /** The value that a read of the column returns after this one was written. */
@@ -269,15 +267,12 @@ record KeyedRows<R, K>(
     }
 
     <T extends @Nullable Object> T run(Statement statement, Execution<T> execution) {
-        return run(
-                connection -> {
-                    try (var prepared = connection.prepareStatement(statement.sql())) {
-                        var cells =
-                                new BoundCells(
-                                        prepared, statements.dialect(), statement.parameters());
-                        return execution.of(prepared, cells.with(documents));
-                    }
-                });
+        return run(connection -> {
+            try (var prepared = connection.prepareStatement(statement.sql())) {
+                var cells = new BoundCells(prepared, statements.dialect(), statement.parameters());
+                return execution.of(prepared, cells.with(documents));
+            }
+        });
     }
 
     /** Runs a statement whose values all come from records. */

@@ -50,9 +50,8 @@ final class LazyQueries extends Settings {
     }
 
     static ExecuteListener check(TenantTables tables, TenantTables.Catalog catalog) {
-        return ExecuteListener.onRenderEnd(
-                context ->
-                        Tenant.find().ifPresent(it -> check(it, context.sql(), tables, catalog)));
+        return ExecuteListener.onRenderEnd(context ->
+                Tenant.find().ifPresent(it -> check(it, context.sql(), tables, catalog)));
     }
 
     private static void check(
@@ -77,13 +76,10 @@ final class LazyQueries extends Settings {
 
     private static boolean isCalledBy(String method) {
         return StackWalker.getInstance()
-                .walk(
-                        frames ->
-                                frames.limit(FRAMES_MAX)
-                                        .anyMatch(
-                                                it ->
-                                                        it.getClassName().startsWith("org.jooq.")
-                                                                && it.getMethodName()
-                                                                        .startsWith(method)));
+                .walk(frames ->
+                        frames.limit(FRAMES_MAX)
+                                .anyMatch(it ->
+                                        it.getClassName().startsWith("org.jooq.")
+                                                && it.getMethodName().startsWith(method)));
     }
 }

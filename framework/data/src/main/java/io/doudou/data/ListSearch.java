@@ -48,15 +48,11 @@ record ListSearch(Dialect dialect) implements VisitListener {
             case H2 ->
                     DSL.and(
                                     singles(wanted)
-                                            .map(
-                                                    each ->
-                                                            DSL.position(
-                                                                            lines(list),
-                                                                            lines(
-                                                                                    DSL.val(
-                                                                                            each,
-                                                                                            list)))
-                                                                    .gt(0))
+                                            .map(each ->
+                                                    DSL.position(
+                                                                    lines(list),
+                                                                    lines(DSL.val(each, list)))
+                                                            .gt(0))
                                             .toList())
                             .and(DSL.length(lines(list)).gt(0));
         };
@@ -67,11 +63,10 @@ record ListSearch(Dialect dialect) implements VisitListener {
                 && given.getValue() instanceof Collection<?> all
                 && all.stream().noneMatch(ListSearch::isNested)) {
             return all.stream()
-                    .map(
-                            it ->
-                                    all instanceof Set
-                                            ? Collections.singleton(it)
-                                            : Collections.singletonList(it));
+                    .map(it ->
+                            all instanceof Set
+                                    ? Collections.singleton(it)
+                                    : Collections.singletonList(it));
         }
         throw new StatementRefused("on H2, contains takes only a list of single values", null);
     }

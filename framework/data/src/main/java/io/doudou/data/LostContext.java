@@ -25,14 +25,13 @@ record LostContext(Connections connections, boolean isStrict) implements Stateme
     /** Lets the tasks of an executor write, because no transaction has started them. */
     static Executor allowing(Executor executor) {
         return task ->
-                executor.execute(
-                        () ->
-                                OUTSIDE_TRANSACTIONS.call(
-                                        true,
-                                        () -> {
-                                            task.run();
-                                            return true;
-                                        }));
+                executor.execute(() ->
+                        OUTSIDE_TRANSACTIONS.call(
+                                true,
+                                () -> {
+                                    task.run();
+                                    return true;
+                                }));
     }
 
     /** Whether the current thread runs such a task. */

@@ -76,10 +76,8 @@ final class NamedMapping {
         var components = shape.components();
         return components.stream()
                 .filter(each -> matchOf(each).columns().size() == 1)
-                .filter(
-                        each ->
-                                matchOf(each).columns().getFirst().index()
-                                        != components.indexOf(each))
+                .filter(each ->
+                        matchOf(each).columns().getFirst().index() != components.indexOf(each))
                 .map(Component::name)
                 .toList();
     }

@@ -103,11 +103,10 @@ final class OwnMigrations extends ClassLoader {
 
     private static Class<?> caller() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(
-                        frames ->
-                                frames.map(StackWalker.StackFrame::getDeclaringClass)
-                                        .filter(type -> !OPENERS.contains(type))
-                                        .findFirst())
+                .walk(frames ->
+                        frames.map(StackWalker.StackFrame::getDeclaringClass)
+                                .filter(type -> !OPENERS.contains(type))
+                                .findFirst())
                 .orElseThrow();
     }
 

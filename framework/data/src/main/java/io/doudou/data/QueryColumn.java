@@ -32,11 +32,10 @@ record QueryColumn(int index, Field<?> field, String name) {
     static List<QueryColumn> preferring(Class<?> record, List<QueryColumn> columns) {
         var own = columns.stream().filter(column -> column.isOfTableOf(record)).toList();
         return columns.stream()
-                .filter(
-                        column ->
-                                !(column.field instanceof TableField)
-                                        || column.isOfTableOf(record)
-                                        || own.stream().noneMatch(column::sharesNameWith))
+                .filter(column ->
+                        !(column.field instanceof TableField)
+                                || column.isOfTableOf(record)
+                                || own.stream().noneMatch(column::sharesNameWith))
                 .toList();
     }
 

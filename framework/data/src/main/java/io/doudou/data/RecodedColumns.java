@@ -298,11 +298,10 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
     /** jOOQ may put a function around it, to emulate {@code nullsLast()}. */
     private static boolean isSortKey(Field<?> field, VisitContext visit) {
         return Stream.of(visit.queryParts())
-                .anyMatch(
-                        it ->
-                                it instanceof SortField<?> order
-                                        && !(it instanceof Field)
-                                        && order.$field().equals(field));
+                .anyMatch(it ->
+                        it instanceof SortField<?> order
+                                && !(it instanceof Field)
+                                && order.$field().equals(field));
     }
 
     /** The expression whose value depends on the last part, unless it asks for the stored form. */

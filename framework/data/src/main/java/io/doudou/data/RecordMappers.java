@@ -190,10 +190,9 @@ final class RecordMappers implements RecordMapperProvider, RecordMatcher {
             // The columns of tables are constants, so a query that is built again has the same.
             return rowType.size() == other.size()
                     && IntStream.range(0, other.size())
-                            .allMatch(
-                                    i ->
-                                            rowType.field(i) instanceof TableField
-                                                    && rowType.field(i) == other.field(i));
+                            .allMatch(i ->
+                                    rowType.field(i) instanceof TableField
+                                            && rowType.field(i) == other.field(i));
         }
     }
 }

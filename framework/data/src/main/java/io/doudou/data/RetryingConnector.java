@@ -90,10 +90,9 @@ final class RetryingConnector implements DataSource {
         return NOT_READY.equals(failure.getSQLState())
                 || failure instanceof DriverSource.NoResponse
                 || FailureCodes.causes(failure)
-                        .anyMatch(
-                                cause ->
-                                        cause instanceof SocketException
-                                                || cause instanceof UnknownHostException);
+                        .anyMatch(cause ->
+                                cause instanceof SocketException
+                                        || cause instanceof UnknownHostException);
     }
 
     /** The latest failure, while the database is down. */

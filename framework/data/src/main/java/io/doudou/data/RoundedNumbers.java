@@ -29,12 +29,11 @@ final class RoundedNumbers {
 
     private static Set<Double> numbers(JsonTree tree) {
         return tree.parts()
-                .<Double>mapMulti(
-                        (part, found) -> {
-                            if (part instanceof Leaf(Number number)) {
-                                found.accept(number.doubleValue());
-                            }
-                        })
+                .<Double>mapMulti((part, found) -> {
+                    if (part instanceof Leaf(Number number)) {
+                        found.accept(number.doubleValue());
+                    }
+                })
                 .collect(toCollection(HashSet::new));
     }
 }

@@ -37,14 +37,13 @@ record RowChanges<R>(
         if (plain == null) {
             return statements.jooqOfDaos().deleteFrom(table).where(where).execute();
         }
-        return statements.direct(
-                connection -> {
-                    var delete = sql.deleteRows() + plain.sql().where();
-                    try (var statement = connection.prepareStatement(delete)) {
-                        plain.bind(statement, 1);
-                        return statement.executeUpdate();
-                    }
-                });
+        return statements.direct(connection -> {
+            var delete = sql.deleteRows() + plain.sql().where();
+            try (var statement = connection.prepareStatement(delete)) {
+                plain.bind(statement, 1);
+                return statement.executeUpdate();
+            }
+        });
     }
 
     /** Sets the matching rows to a record's values, except the key, and increments the version. */
@@ -95,24 +94,21 @@ record RowChanges<R>(
         }
         var plain = plainStatements.of(where);
         if (plain == null || sql.columns().stream().anyMatch(Column::isChangeStamp)) {
-            documents.forEach(
-                    (column, json) ->
-                            given.replace(column, DSL.val(json, JsonType.VERBATIM.jooq())));
+            documents.forEach((column, json) ->
+                    given.replace(column, DSL.val(json, JsonType.VERBATIM.jooq())));
             return statements.jooqOfDaos().update(table).set(byField(given)).where(where).execute();
         }
         var update = sql.updateRows(List.copyOf(given.keySet()));
-        return statements.direct(
-                connection -> {
-                    try (var statement =
-                            connection.prepareStatement(update.sql() + plain.sql().where())) {
-                        dao.write(
-                                row,
-                                new BoundCells(statement, statements.dialect(), update.parameters())
-                                        .with(documents));
-                        plain.bind(statement, given.size() + 1);
-                        return statement.executeUpdate();
-                    }
-                });
+        return statements.direct(connection -> {
+            try (var statement = connection.prepareStatement(update.sql() + plain.sql().where())) {
+                dao.write(
+                        row,
+                        new BoundCells(statement, statements.dialect(), update.parameters())
+                                .with(documents));
+                plain.bind(statement, given.size() + 1);
+                return statement.executeUpdate();
+            }
+        });
     }
 
     private Map<Column<?>, @Nullable Object> given(

@@ -44,11 +44,10 @@ record RowGroups<V, R>(
         groups.keySet().forEach(value -> alike.merge(folded(column.plain(value)), 1, Integer::sum));
         if (alike.size() < groups.size()) {
             // A row is in the group of its own value only, but may belong to a similar one too.
-            groups.replaceAll(
-                    (value, rows) ->
-                            alike.getOrDefault(folded(column.plain(value)), 0) > 1
-                                    ? selectOne(value)
-                                    : rows);
+            groups.replaceAll((value, rows) ->
+                    alike.getOrDefault(folded(column.plain(value)), 0) > 1
+                            ? selectOne(value)
+                            : rows);
         }
         return groups;
     }

@@ -96,9 +96,8 @@ final class RowInserts<R, K> {
         var own = tenant.written(ValueCells.of(dao, row).get(tenant.index()));
         return Tenant.ALL
                 .call(() -> table.get(dao.key(row)))
-                .filter(
-                        stored ->
-                                !tenant.isSame(own, ValueCells.of(dao, stored).get(tenant.index())))
+                .filter(stored ->
+                        !tenant.isSame(own, ValueCells.of(dao, stored).get(tenant.index())))
                 .isPresent();
     }
 
@@ -117,18 +116,17 @@ final class RowInserts<R, K> {
 
     private R insertOne(R row, Statement insert, boolean isReloaded) {
         boolean hasKey = hasKey(row);
-        return table.run(
-                connection -> {
-                    try (var statement = prepare(connection, insert, hasKey)) {
-                        var cells = new BoundCells(statement, dialect, insert.parameters());
-                        dao.write(row, cells);
-                        if (statement.executeUpdate() == 0) {
-                            uncounted(connection, List.of(row), insert);
-                        }
-                        var added = hasKey ? row : withKey(row, statement);
-                        return cells.isAltered() && !isReloaded ? table.asStored(added) : added;
-                    }
-                });
+        return table.run(connection -> {
+            try (var statement = prepare(connection, insert, hasKey)) {
+                var cells = new BoundCells(statement, dialect, insert.parameters());
+                dao.write(row, cells);
+                if (statement.executeUpdate() == 0) {
+                    uncounted(connection, List.of(row), insert);
+                }
+                var added = hasKey ? row : withKey(row, statement);
+                return cells.isAltered() && !isReloaded ? table.asStored(added) : added;
+            }
+        });
     }
 
     /** Without its key a row cannot be looked for, and SQLite would report the key of another. */
@@ -142,22 +140,18 @@ final class RowInserts<R, K> {
 
     /** Makes the database generate only keys above those that these rows have brought. */
     void passGivenKeys(List<R> rows) {
-        generated.ifPresent(
-                column -> {
-                    int index = sql.columns().indexOf(column);
-                    rows.stream()
-                            .filter(dao::hasKey)
-                            .map(
-                                    row ->
-                                            (Number)
-                                                    Objects.requireNonNull(
-                                                            column.plain(
-                                                                    ValueCells.of(dao, row)
-                                                                            .get(index))))
-                            .mapToLong(Number::longValue)
-                            .max()
-                            .ifPresent(new KeySequence(table.statements(), sql, column)::pass);
-                });
+        generated.ifPresent(column -> {
+            int index = sql.columns().indexOf(column);
+            rows.stream()
+                    .filter(dao::hasKey)
+                    .map(row ->
+                            (Number)
+                                    Objects.requireNonNull(
+                                            column.plain(ValueCells.of(dao, row).get(index))))
+                    .mapToLong(Number::longValue)
+                    .max()
+                    .ifPresent(new KeySequence(table.statements(), sql, column)::pass);
+        });
     }
 
     /** Inserts rows in their order; must run in a transaction. */
@@ -192,24 +186,21 @@ final class RowInserts<R, K> {
 
     private List<R> insertBatch(List<R> rows, boolean hasKey, int rowsPerInsert) {
         var insert = sql.insert(hasKey, rowsPerInsert);
-        return table.run(
-                connection -> {
-                    try (var statement = prepare(connection, insert, hasKey)) {
-                        var cells =
-                                new BoundCells(
-                                        statement, dialect, insert.parameters(), rowsPerInsert);
-                        List<R> added;
-                        if (!hasKey && dialect == Dialect.SQLITE) {
-                            added = insertEach(rows, statement, cells);
-                        } else {
-                            if (!isComplete(executeBatch(rows, statement, cells), rowsPerInsert)) {
-                                uncounted(connection, rows, insert);
-                            }
-                            added = hasKey ? rows : withKeys(rows, statement);
-                        }
-                        return cells.isAltered() && !isReadBack ? asStored(added) : added;
+        return table.run(connection -> {
+            try (var statement = prepare(connection, insert, hasKey)) {
+                var cells = new BoundCells(statement, dialect, insert.parameters(), rowsPerInsert);
+                List<R> added;
+                if (!hasKey && dialect == Dialect.SQLITE) {
+                    added = insertEach(rows, statement, cells);
+                } else {
+                    if (!isComplete(executeBatch(rows, statement, cells), rowsPerInsert)) {
+                        uncounted(connection, rows, insert);
                     }
-                });
+                    added = hasKey ? rows : withKeys(rows, statement);
+                }
+                return cells.isAltered() && !isReadBack ? asStored(added) : added;
+            }
+        });
     }
 
     private List<R> asStored(List<R> rows) throws SQLException {

@@ -40,11 +40,10 @@ record RowSearch<R>(
     List<R> rows(Condition where, OrderField<?>... order) {
         var each = sortLength.watching(mapper, order);
         var plain = plainStatements.of(where, order);
-        return statements.retryingRead(
-                () ->
-                        plain == null
-                                ? read(query(statements.jooqOfDaos(), where, order), each)
-                                : statements.direct(connection -> rows(connection, plain, each)));
+        return statements.retryingRead(() ->
+                plain == null
+                        ? read(query(statements.jooqOfDaos(), where, order), each)
+                        : statements.direct(connection -> rows(connection, plain, each)));
     }
 
     /** Up to {@code limit} rows after the first {@code offset}, as this mapper reads them. */
@@ -55,22 +54,19 @@ record RowSearch<R>(
         }
         var each = sortLength.watching(reader, order);
         var plain = plainStatements.of(where, order);
-        return statements.retryingRead(
-                () ->
-                        plain == null
-                                ? read(query(where, limit, offset, order), each)
-                                : statements.direct(
-                                        connection ->
-                                                rows(connection, plain, limit, offset, each)));
+        return statements.retryingRead(() ->
+                plain == null
+                        ? read(query(where, limit, offset, order), each)
+                        : statements.direct(
+                                connection -> rows(connection, plain, limit, offset, each)));
     }
 
     long count(Condition where) {
         var plain = plainStatements.of(where);
-        return statements.retryingRead(
-                () ->
-                        plain == null
-                                ? (long) statements.jooqOfDaos().fetchCount(table, where)
-                                : statements.direct(connection -> count(connection, plain)));
+        return statements.retryingRead(() ->
+                plain == null
+                        ? (long) statements.jooqOfDaos().fetchCount(table, where)
+                        : statements.direct(connection -> count(connection, plain)));
     }
 
     PageOf<R> page(Condition where, Page page, OrderField<?>... order) {

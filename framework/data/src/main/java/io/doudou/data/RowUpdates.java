@@ -54,10 +54,8 @@ final class RowUpdates<R, K> {
         if (json.columns().isEmpty()) {
             return update.apply(this);
         }
-        return table.atomically(
-                () ->
-                        update.apply(
-                                new RowUpdates<>(table.merging(json, matchColumns, row), inserts)));
+        return table.atomically(() ->
+                update.apply(new RowUpdates<>(table.merging(json, matchColumns, row), inserts)));
     }
 
     private Optional<R> updateAll(R row) {
@@ -105,11 +103,10 @@ final class RowUpdates<R, K> {
     }
 
     private Optional<R> updateAndReload(R row, Statement update) {
-        return table.atomically(
-                () ->
-                        table.execute(update, row) > 0
-                                ? Optional.of(table.reload(dao.withNextVersion(row)))
-                                : missing(row));
+        return table.atomically(() ->
+                table.execute(update, row) > 0
+                        ? Optional.of(table.reload(dao.withNextVersion(row)))
+                        : missing(row));
     }
 
     /** The result of an update that matched no row. */
@@ -145,14 +142,13 @@ final class RowUpdates<R, K> {
                         && !present(row).containsAll(matchColumns))) {
             return insertUnmatched(row);
         }
-        return statements.atomically(
-                () -> {
-                    var stored = upsertMerging(withTenant(matchColumns), row, changed);
-                    losses.checkUpsert(row, stored, matchColumns);
-                    return changed.size() == sql.columns().size()
-                            ? stored
-                            : checkSkipped(row, changed, stored);
-                });
+        return statements.atomically(() -> {
+            var stored = upsertMerging(withTenant(matchColumns), row, changed);
+            losses.checkUpsert(row, stored, matchColumns);
+            return changed.size() == sql.columns().size()
+                    ? stored
+                    : checkSkipped(row, changed, stored);
+        });
     }
 
     private List<Column<?>> withTenant(List<Column<?>> columns) {

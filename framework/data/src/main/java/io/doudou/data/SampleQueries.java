@@ -26,15 +26,13 @@ record SampleQueries(Statements statements, DSLContext jooq) {
         var constants = jooq.select(DSL.cast(1, SQLDataType.INTEGER), DSL.lower("a"));
         var _ = constants.getSQL();
         if (awaitConnection(connections)) {
-            connections.runUnobserved(
-                    () -> {
-                        attempt(
-                                () -> {
-                                    var _ = constants.fetch();
-                                });
-                        // A table that cannot be read is not asked again.
-                        statements.samples().values().removeIf(sample -> !attempt(sample));
-                    });
+            connections.runUnobserved(() -> {
+                attempt(() -> {
+                    var _ = constants.fetch();
+                });
+                // A table that cannot be read is not asked again.
+                statements.samples().values().removeIf(sample -> !attempt(sample));
+            });
         }
     }
 

@@ -97,12 +97,11 @@ final class Session {
         this.hasSavepoints = !terms.isReadOnly() || dialect.engine().hasReadOnlySavepoints();
         this.limit =
                 terms.limit()
-                        .map(
-                                time ->
-                                        TimeLimit.begin(
-                                                time,
-                                                connections.ticker(),
-                                                new LockWait(borrowed, dialect)))
+                        .map(time ->
+                                TimeLimit.begin(
+                                        time,
+                                        connections.ticker(),
+                                        new LockWait(borrowed, dialect)))
                         .orElse(null);
         var limited = limit == null ? borrowed : ConnectionProxy.of(borrowed, limit);
         this.connection =
@@ -670,11 +669,10 @@ final class Session {
                 return;
             }
             try {
-                Interrupts.deferring(
-                        () -> {
-                            borrowed.rollback(savepoint);
-                            borrowed.releaseSavepoint(savepoint);
-                        });
+                Interrupts.deferring(() -> {
+                    borrowed.rollback(savepoint);
+                    borrowed.releaseSavepoint(savepoint);
+                });
             } catch (SQLException failure) {
                 note(failure);
                 abort(

@@ -59,13 +59,12 @@ final class SharedDataSource implements DataSource, Lender, DelayedWrites {
                 || !tenants.mayExist()) {
             return connections.connect();
         }
-        return connections.connect(
-                execution -> {
-                    if (execution.statement() != null) {
-                        tenants.checkLent(execution.sql(), execution.statement().getConnection());
-                    }
-                    return _ -> {};
-                });
+        return connections.connect(execution -> {
+            if (execution.statement() != null) {
+                tenants.checkLent(execution.sql(), execution.statement().getConnection());
+            }
+            return _ -> {};
+        });
     }
 
     private Connection pooled(Runnable afterClose) {

@@ -113,20 +113,18 @@ final class SoleTransaction implements ConfinedPart {
     void check(Transaction wanted) {
         var reason =
                 unkept(wanted)
-                        .map(
-                                it ->
-                                        "%s takes effect once, so its transaction is part of the inbox's, which %s: state its terms with Inbox.of(database).with(\"%s\", terms)"
-                                                .formatted(name, it, name))
+                        .map(it ->
+                                "%s takes effect once, so its transaction is part of the inbox's, which %s: state its terms with Inbox.of(database).with(\"%s\", terms)"
+                                        .formatted(name, it, name))
                         .or(this::oldSnapshot);
         if (reason.isPresent() && isStrict) {
             session.abort(reason.get(), null);
             session.requireNotAborted();
         }
-        reason.ifPresent(
-                it ->
-                        owner.connections()
-                                .callSiteWarnings()
-                                .warn(it + " (an error from doudou.defaults 0.5.0 on)"));
+        reason.ifPresent(it ->
+                owner.connections()
+                        .callSiteWarnings()
+                        .warn(it + " (an error from doudou.defaults 0.5.0 on)"));
     }
 
     private Optional<String> unkept(Transaction wanted) {

@@ -122,11 +122,10 @@ final class SpringTransactions implements SpringState {
     @Override
     public boolean isOverdue() {
         return TransactionSynchronizationManager.getResourceMap().entrySet().stream()
-                .anyMatch(
-                        each ->
-                                each.getValue() instanceof ResourceHolderSupport holder
-                                        && isPast(holder.getDeadline())
-                                        && isShared(each.getKey()));
+                .anyMatch(each ->
+                        each.getValue() instanceof ResourceHolderSupport holder
+                                && isPast(holder.getDeadline())
+                                && isShared(each.getKey()));
     }
 
     /** Spring sets its deadlines by the system's clock. */

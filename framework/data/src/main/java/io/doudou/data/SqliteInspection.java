@@ -84,12 +84,11 @@ final class SqliteInspection {
             return;
         }
         try {
-            statements.direct(
-                    connection -> {
-                        // The log of statements and the spans show only those of the program.
-                        inspect(connection.unwrap(Connection.class), table);
-                        return true;
-                    });
+            statements.direct(connection -> {
+                // The log of statements and the spans show only those of the program.
+                inspect(connection.unwrap(Connection.class), table);
+                return true;
+            });
         } catch (DatabaseException failure) {
             // The program's own statement reports a missing table or a locked file.
             LOG.log(Level.DEBUG, "cannot inspect the table " + table.name(), failure);

@@ -39,11 +39,8 @@ final class StableOrder {
         return distinguishing(query, jooq).stream()
                 .filter(field -> !sorted.contains(field))
                 // Any order will do, also one that a converter has changed.
-                .<Field<?>>map(
-                        field ->
-                                WrappedBinding.losesOrder(field)
-                                        ? field.coerce(Object.class)
-                                        : field)
+                .<Field<?>>map(field ->
+                        WrappedBinding.losesOrder(field) ? field.coerce(Object.class) : field)
                 .<SortField<?>>map(field -> isDescending ? field.desc() : field.asc())
                 .toList();
     }

@@ -117,13 +117,10 @@ record StoredPrograms(Connection connection, Dialect dialect) {
                                     + " where trigger_schema = database()");
             case SQLITE ->
                     read("select name, sql from sqlite_master where type = 'trigger'").stream()
-                            .map(
-                                    it ->
-                                            new Program(
-                                                    it.name(),
-                                                    it.text()
-                                                            .replaceFirst(
-                                                                    "(?is)^.*?\\bbegin\\b", "")))
+                            .map(it ->
+                                    new Program(
+                                            it.name(),
+                                            it.text().replaceFirst("(?is)^.*?\\bbegin\\b", "")))
                             .toList();
         };
     }

@@ -251,11 +251,10 @@ final class TableSql {
     Statement upsert(boolean hasKey, List<Column<?>> matchColumns, List<Column<?>> changed) {
         var set =
                 columns.stream()
-                        .filter(
-                                each ->
-                                        changed.contains(each)
-                                                || each.is(Trait.VERSION)
-                                                || each.isChangeStamp())
+                        .filter(each ->
+                                changed.contains(each)
+                                        || each.is(Trait.VERSION)
+                                        || each.isChangeStamp())
                         .filter(each -> !matchColumns.contains(each) && !each.is(Trait.KEY))
                         .filter(each -> !each.is(Trait.NOT_UPDATED))
                         .map(this::newValue)
@@ -384,11 +383,8 @@ final class TableSql {
     /** The columns that an update must match, which include the tenant. */
     List<Column<?>> keyAndVersion() {
         return columns.stream()
-                .filter(
-                        each ->
-                                each.is(Trait.KEY)
-                                        || each.is(Trait.VERSION)
-                                        || each.is(Trait.TENANT))
+                .filter(each ->
+                        each.is(Trait.KEY) || each.is(Trait.VERSION) || each.is(Trait.TENANT))
                 .toList();
     }
 

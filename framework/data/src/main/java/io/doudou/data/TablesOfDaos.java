@@ -45,12 +45,8 @@ final class TablesOfDaos {
         for (var table : List.copyOf(unconfirmed)) {
             // Unwrapped, because logs and traces show only the statements of the program.
             var ofTable =
-                    statements.direct(
-                            it ->
-                                    missing(
-                                            table,
-                                            it.unwrap(Connection.class),
-                                            statements.dialect()));
+                    statements.direct(it ->
+                            missing(table, it.unwrap(Connection.class), statements.dialect()));
             missing.addAll(ofTable);
             if (ofTable.isEmpty() || !refuses) {
                 unconfirmed.remove(table);

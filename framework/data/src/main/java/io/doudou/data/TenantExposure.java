@@ -122,10 +122,9 @@ record TenantExposure(
                         row -> new StoredPrograms.Program(row.getString(1), row.getString(2)))
                 .stream()
                 .filter(it -> it.mentions(tables))
-                .map(
-                        it ->
-                                "the function %s sees the rows of all tenants, because it is a security definer: give it an ordinary owner"
-                                        .formatted(it.name()))
+                .map(it ->
+                        "the function %s sees the rows of all tenants, because it is a security definer: give it an ordinary owner"
+                                .formatted(it.name()))
                 .toList();
     }
 

@@ -45,11 +45,8 @@ record TenantKey(RecordTable<?> table, Field<?> field) {
                         .collect(Collectors.toCollection(HashSet::new));
         names.add(Objects.requireNonNull(table.tenant()).column().name());
         return table.getKeys().stream()
-                .anyMatch(
-                        it ->
-                                it.getFields().stream()
-                                        .map(Field::getName)
-                                        .allMatch(names::contains));
+                .anyMatch(it ->
+                        it.getFields().stream().map(Field::getName).allMatch(names::contains));
     }
 
     boolean isTenant() {

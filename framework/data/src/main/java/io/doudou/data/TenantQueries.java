@@ -150,11 +150,10 @@ record TenantQueries(Dialect dialect) implements VisitListener {
     static boolean qualifies(VisitContext visit) {
         return !visit.context().declareTables()
                 && Stream.of(visit.queryParts())
-                        .anyMatch(
-                                it ->
-                                        it instanceof TableField
-                                                || it instanceof QualifiedAsterisk
-                                                || it.getClass().getSimpleName().equals("ForLock"));
+                        .anyMatch(it ->
+                                it instanceof TableField
+                                        || it instanceof QualifiedAsterisk
+                                        || it.getClass().getSimpleName().equals("ForLock"));
     }
 
     private static void refuseMove(Object target, @Nullable Table<?> updated) {
@@ -188,16 +187,14 @@ record TenantQueries(Dialect dialect) implements VisitListener {
                                 context.data(TenantQueries.class, true);
                             }
                         })
-                .onExecuteStart(
-                        context -> {
-                            if (Tenant.find().isPresent()
-                                    && context.data(TenantQueries.class) == null) {
-                                throw new StatementRefused(
-                                        "a kept statement may be that of another tenant: drop"
-                                                + " keepStatement",
-                                        null);
-                            }
-                        });
+                .onExecuteStart(context -> {
+                    if (Tenant.find().isPresent() && context.data(TenantQueries.class) == null) {
+                        throw new StatementRefused(
+                                "a kept statement may be that of another tenant: drop"
+                                        + " keepStatement",
+                                null);
+                    }
+                });
     }
 
     private static StatementRefused refusal(RecordTable<?> table, String reason) {

@@ -292,12 +292,8 @@ final class TenantTables implements TenantCaches {
             noteSchemaChange();
             open = firstOpen(names, catalog);
         }
-        open.ifPresent(
-                name ->
-                        refuse(
-                                name
-                                        + " has tenants, and nothing limits this SQL to one: "
-                                        + REMEDY));
+        open.ifPresent(name ->
+                refuse(name + " has tenants, and nothing limits this SQL to one: " + REMEDY));
     }
 
     private void discover(Set<String> names, Catalog catalog) {
@@ -336,11 +332,10 @@ final class TenantTables implements TenantCaches {
             if (!isEmpty()) {
                 exposure(catalog)
                         .routineIn(sql, dialect)
-                        .ifPresent(
-                                name ->
-                                        refuse(
-                                                "%s may use a table with tenants, and nothing limits it to one: %s"
-                                                        .formatted(name, REMEDY)));
+                        .ifPresent(name ->
+                                refuse(
+                                        "%s may use a table with tenants, and nothing limits it to one: %s"
+                                                .formatted(name, REMEDY)));
             }
         }
     }

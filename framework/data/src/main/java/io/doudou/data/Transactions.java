@@ -117,11 +117,10 @@ final class Transactions {
     private Connection borrow() {
         var foreign = sessions.foreign();
         if (foreign != null) {
-            return connections.connect(
-                    execution -> {
-                        foreign.check(execution, connections);
-                        return _ -> {};
-                    });
+            return connections.connect(execution -> {
+                foreign.check(execution, connections);
+                return _ -> {};
+            });
         }
         if (SoleTransaction.isOutside(this)) {
             return connections.connect(this::warnOfWrite);

@@ -111,11 +111,10 @@ final class TreeRows<R, K> {
     }
 
     List<R> insertAll(List<R> rows) {
-        return atomically(
-                () -> {
-                    var nodes = rows.stream().map(row -> root.node(dao, row)).toList();
-                    return withChildren(nodes, new RowInserts<>(roots.rows()).insertAll(nodes));
-                });
+        return atomically(() -> {
+            var nodes = rows.stream().map(row -> root.node(dao, row)).toList();
+            return withChildren(nodes, new RowInserts<>(roots.rows()).insertAll(nodes));
+        });
     }
 
     private List<R> withChildren(List<TreeNode> wanted, List<TreeNode> inserted) {
@@ -151,9 +150,8 @@ final class TreeRows<R, K> {
                     .or(() -> roots.updates().missing(wanted));
         }
         return roots.update(wanted)
-                .flatMap(
-                        updated ->
-                                seesLatest ? forWrites.get(roots.key(updated)) : locked(updated));
+                .flatMap(updated ->
+                        seesLatest ? forWrites.get(roots.key(updated)) : locked(updated));
     }
 
     private Optional<TreeNode> locked(TreeNode node) {
@@ -161,12 +159,11 @@ final class TreeRows<R, K> {
     }
 
     R upsert(R row) {
-        return atomically(
-                () -> {
-                    var wanted = root.node(dao, row);
-                    var stored = locked(roots.upsert(wanted)).orElseThrow(roots.rows()::skipped);
-                    return write(stored, wanted, roots.bringsGeneratedKey(wanted));
-                });
+        return atomically(() -> {
+            var wanted = root.node(dao, row);
+            var stored = locked(roots.upsert(wanted)).orElseThrow(roots.rows()::skipped);
+            return write(stored, wanted, roots.bringsGeneratedKey(wanted));
+        });
     }
 
     private R write(TreeNode stored, TreeNode wanted, boolean isImport) {

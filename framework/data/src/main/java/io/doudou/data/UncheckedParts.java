@@ -54,13 +54,12 @@ record UncheckedParts(TenantTables tables, Dialect dialect, TenantTables.Catalog
 
     /** Only the whole text shows each call of a function. */
     ExecuteListener routines() {
-        return ExecuteListener.onRenderEnd(
-                context -> {
-                    var sql = context.sql();
-                    if (sql != null) {
-                        tables.checkWholeText(sql, catalog);
-                    }
-                });
+        return ExecuteListener.onRenderEnd(context -> {
+            var sql = context.sql();
+            if (sql != null) {
+                tables.checkWholeText(sql, catalog);
+            }
+        });
     }
 
     private void check(String sql, @Nullable QueryPart parent) {
@@ -74,11 +73,8 @@ record UncheckedParts(TenantTables tables, Dialect dialect, TenantTables.Catalog
     private void check(QOM.Truncate<?> truncate) {
         var names = new HashSet<>(Set.of("truncate"));
         truncate.$table()
-                .forEach(
-                        table ->
-                                names.addAll(
-                                        TableNames.inStatement(
-                                                table.getName(), dialect.product())));
+                .forEach(table ->
+                        names.addAll(TableNames.inStatement(table.getName(), dialect.product())));
         if (truncate.$cascade() == QOM.Cascade.CASCADE) {
             names.add("cascade");
         }

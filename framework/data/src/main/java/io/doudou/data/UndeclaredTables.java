@@ -68,12 +68,10 @@ final class UndeclaredTables {
                                     .findAttribute(Attributes.runtimeInvisibleAnnotations())
                                     .stream()
                                     .flatMap(it -> it.annotations().stream())
-                                    .anyMatch(
-                                            it ->
-                                                    it.className()
-                                                            .equalsString(
-                                                                    Shared.class
-                                                                            .descriptorString())));
+                                    .anyMatch(it ->
+                                            it.className()
+                                                    .equalsString(
+                                                            Shared.class.descriptorString())));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

@@ -79,15 +79,13 @@ record UpdateRules(Statements statements) implements VisitListener {
      */
     ExecuteListener keptStatements() {
         return ExecuteListener.onRenderStart(context -> context.data(UpdateRules.class, true))
-                .onExecuteStart(
-                        context -> {
-                            if (context.data(UpdateRules.class) == null
-                                    && getsStamps(context.query())) {
-                                statements.reportRule(
-                                        "a kept statement cannot fill audit columns: drop"
-                                                + " keepStatement");
-                            }
-                        });
+                .onExecuteStart(context -> {
+                    if (context.data(UpdateRules.class) == null && getsStamps(context.query())) {
+                        statements.reportRule(
+                                "a kept statement cannot fill audit columns: drop"
+                                        + " keepStatement");
+                    }
+                });
     }
 
     private static boolean getsStamps(@Nullable Query query) {
@@ -173,19 +171,15 @@ record UpdateRules(Statements statements) implements VisitListener {
         var now = statements.now();
         var added =
                 missing.stream()
-                        .<Field<?>>map(
-                                each ->
-                                        isMerged(insert)
-                                                ? DSL.cast(each.first(now), each.field())
-                                                : each.first(now))
+                        .<Field<?>>map(each ->
+                                isMerged(insert)
+                                        ? DSL.cast(each.first(now), each.field())
+                                        : each.first(now))
                         .toList();
         var rows =
                 insert.$values().stream()
-                        .map(
-                                row ->
-                                        DSL.row(
-                                                Stream.concat(row.fieldStream(), added.stream())
-                                                        .toList()))
+                        .map(row ->
+                                DSL.row(Stream.concat(row.fieldStream(), added.stream()).toList()))
                         .toList();
         return insert.$columns(columns).$values(rows);
     }
@@ -297,13 +291,12 @@ record UpdateRules(Statements statements) implements VisitListener {
 
     private static Stream<Automatic> columns(RecordTable<?> table, Predicate<Column<?>> chosen) {
         return table.fieldStream()
-                .flatMap(
-                        field ->
-                                table
-                                        .declaration(field)
-                                        .filter(chosen)
-                                        .map(it -> new Automatic(field, it))
-                                        .stream());
+                .flatMap(field ->
+                        table
+                                .declaration(field)
+                                .filter(chosen)
+                                .map(it -> new Automatic(field, it))
+                                .stream());
     }
 
     /** A parameter would shift those that the program binds by index. */

@@ -94,14 +94,13 @@ record ValidValues(SqlRules target, List<Param<?>> checked, boolean isBatch) {
     static List<Select<?>> partsOfUnion(Select<?> query) {
         var parts = new ArrayList<Select<?>>();
         var listener =
-                VisitListener.onVisitStart(
-                        visit -> {
-                            if (visit.queryPart() instanceof Select<?> part
-                                    && Stream.of(visit.queryParts())
-                                            .noneMatch(ValidValues::hasSubqueries)) {
-                                parts.add(part);
-                            }
-                        });
+                VisitListener.onVisitStart(visit -> {
+                    if (visit.queryPart() instanceof Select<?> part
+                            && Stream.of(visit.queryParts())
+                                    .noneMatch(ValidValues::hasSubqueries)) {
+                        parts.add(part);
+                    }
+                });
         var _ = DSL.using(new DefaultConfiguration().set(listener)).render(query);
         return parts;
     }

@@ -24,16 +24,14 @@ class CommitTurnsTest {
                             .unstarted(() -> execute(database, "insert into seat values (1)"));
             database.connections()
                     .commitTurns()
-                    .run(
-                            () -> {
-                                writer.start();
-                                eventually(
-                                        () ->
-                                                !writer.isAlive()
-                                                        || Arrays.toString(writer.getStackTrace())
-                                                                .contains("CommitTurns.run"));
-                                assertThat(database.jooq().fetch("select * from seat")).isEmpty();
-                            });
+                    .run(() -> {
+                        writer.start();
+                        eventually(() ->
+                                !writer.isAlive()
+                                        || Arrays.toString(writer.getStackTrace())
+                                                .contains("CommitTurns.run"));
+                        assertThat(database.jooq().fetch("select * from seat")).isEmpty();
+                    });
             Bounded.join(writer);
             assertThat(database.jooq().fetch("select * from seat")).hasSize(1);
         }

@@ -45,20 +45,17 @@ class ConnectionChangesTest {
             for (var way : ways) {
                 way.run();
                 assertThat(owner(database)).isEqualTo("main");
-                database.transaction(
-                        () -> {
-                            way.run();
-                            assertThat(owner(database)).isEqualTo("tenant");
-                        });
+                database.transaction(() -> {
+                    way.run();
+                    assertThat(owner(database)).isEqualTo("tenant");
+                });
                 assertThat(owner(database)).isEqualTo("main");
                 assertThatExceptionOfType(StatementRefused.class)
-                        .isThrownBy(
-                                () ->
-                                        database.transaction(
-                                                () -> {
-                                                    way.run();
-                                                    execute(database, "select * from missing");
-                                                }));
+                        .isThrownBy(() ->
+                                database.transaction(() -> {
+                                    way.run();
+                                    execute(database, "select * from missing");
+                                }));
                 assertThat(owner(database)).isEqualTo("main");
             }
         }
@@ -105,11 +102,10 @@ class ConnectionChangesTest {
         try (var database = open(Databases.create(dialect), 1)) {
             Supplier<Object> read = () -> database.jooq().fetchSingle("select " + value).intoList();
             var before = read.get();
-            database.transaction(
-                    () -> {
-                        execute(database, change);
-                        assertThat(read.get()).isNotEqualTo(before);
-                    });
+            database.transaction(() -> {
+                execute(database, change);
+                assertThat(read.get()).isNotEqualTo(before);
+            });
             assertThat(read.get()).isEqualTo(before);
         }
     }
@@ -167,12 +163,11 @@ class ConnectionChangesTest {
             execute(
                     database,
                     "create table " + tenant + ".doudou_outbox as select * from doudou_outbox");
-            database.transaction(
-                    () -> {
-                        choose(database, tenant);
-                        outbox.publish("orders", event);
-                        outbox.after(Duration.ofMillis(1)).publish("orders", event);
-                    });
+            database.transaction(() -> {
+                choose(database, tenant);
+                outbox.publish("orders", event);
+                outbox.after(Duration.ofMillis(1)).publish("orders", event);
+            });
             assertThat(received.tryAcquire(2, 1, TimeUnit.MINUTES)).isTrue();
         }
     }
@@ -194,12 +189,11 @@ class ConnectionChangesTest {
     }
 
     private static void choose(Database database, String tenant) {
-        database.jdbc(
-                connection -> {
-                    connection.setCatalog(tenant);
-                    connection.setSchema(tenant);
-                    return true;
-                });
+        database.jdbc(connection -> {
+            connection.setCatalog(tenant);
+            connection.setSchema(tenant);
+            return true;
+        });
     }
 
     private static String owner(Database database) {

@@ -161,12 +161,11 @@ abstract class DaoContract {
                     books.insert(Book.of("Emma", "Austen", "1"));
                     books.insert(Book.of("Dune", "Nobody", "1"));
                 };
-        database.transaction(
-                () -> {
-                    books.insert(Book.of("Dune", "Herbert", "12.50"));
-                    assertThatExceptionOfType(ConstraintViolated.class)
-                            .isThrownBy(() -> database.transaction(nested));
-                });
+        database.transaction(() -> {
+            books.insert(Book.of("Dune", "Herbert", "12.50"));
+            assertThatExceptionOfType(ConstraintViolated.class)
+                    .isThrownBy(() -> database.transaction(nested));
+        });
         assertThat(books.select(noCondition())).extracting(Book::title).containsExactly("Dune");
     }
 
@@ -343,9 +342,8 @@ abstract class DaoContract {
     void anInvalidPageIsAClientError() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Page.of(0, 20))
-                .satisfies(
-                        refused ->
-                                assertThat(((Answered) refused).fault().status()).isEqualTo(400));
+                .satisfies(refused ->
+                        assertThat(((Answered) refused).fault().status()).isEqualTo(400));
     }
 
     @Test

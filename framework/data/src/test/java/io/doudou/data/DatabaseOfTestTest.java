@@ -81,13 +81,12 @@ class DatabaseOfTestTest {
         var opened = new ArrayList<Database>();
 
         try (var shop = TestSystem.with(Settings.none())) {
-            shop.start(
-                    app -> {
-                        opened.add(app.use(neighbour.apply(app.settings())));
-                        var second = neighbour.apply(app.settings());
-                        app.beforeStop(second::close);
-                        opened.add(second);
-                    });
+            shop.start(app -> {
+                opened.add(app.use(neighbour.apply(app.settings())));
+                var second = neighbour.apply(app.settings());
+                app.beforeStop(second::close);
+                opened.add(second);
+            });
             shop.start(app -> opened.add(app.use(Database.of(app.settings()))));
             shop.databases(() -> Databases.create(Dialect.H2));
             shop.start(app -> opened.add(app.use(neighbour.apply(app.settings()))));

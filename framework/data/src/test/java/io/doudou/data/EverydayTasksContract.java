@@ -84,13 +84,12 @@ abstract class EverydayTasksContract {
 
     @Test
     void aRowThatExistsIsNotInsertedAndTheTransactionGoesOn() {
-        database.transaction(
-                () -> {
-                    assertThat(brands.insertIfAbsent(new Brand(acme.id(), "Other"))).isEmpty();
-                    Optional<Brand> added = brands.insertIfAbsent(new Brand(0, "Acme"));
-                    assertThat(added).isEmpty();
-                    assertThat(brands.insertIfAbsent(new Brand(0, "Bolt"))).isPresent();
-                });
+        database.transaction(() -> {
+            assertThat(brands.insertIfAbsent(new Brand(acme.id(), "Other"))).isEmpty();
+            Optional<Brand> added = brands.insertIfAbsent(new Brand(0, "Acme"));
+            assertThat(added).isEmpty();
+            assertThat(brands.insertIfAbsent(new Brand(0, "Bolt"))).isPresent();
+        });
         assertThat(brands.selectAll(BRAND.NAME)).map(Brand::name).containsExactly("Acme", "Bolt");
         var orphan = new ProductBuilder(anvil).id(0).brandId(-1).build();
         assertThatExceptionOfType(ConstraintViolated.class)

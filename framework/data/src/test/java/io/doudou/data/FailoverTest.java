@@ -75,13 +75,11 @@ class FailoverTest {
             execute(database, "create table seat (id int)");
             assertThatExceptionOfType(DatabaseUnavailable.class)
                     .as("the commit")
-                    .isThrownBy(
-                            () ->
-                                    database.transaction(
-                                            () -> {
-                                                execute(database, WRITE);
-                                                server.execute("set global read_only = 1");
-                                            }));
+                    .isThrownBy(() ->
+                            database.transaction(() -> {
+                                execute(database, WRITE);
+                                server.execute("set global read_only = 1");
+                            }));
             assertOutageUntil(() -> server.execute("set global read_only = 0"), database);
         }
     }
@@ -108,23 +106,16 @@ class FailoverTest {
         try (var database = open(Databases.create(Dialect.POSTGRES), 1)) {
             execute(database, "create table seat (id int)");
             assertThatExceptionOfType(StatementRefused.class)
-                    .isThrownBy(
-                            () ->
-                                    database.transaction(
-                                            () ->
-                                                    execute(
-                                                            database,
-                                                            "set transaction read only; "
-                                                                    + WRITE)));
+                    .isThrownBy(() ->
+                            database.transaction(() ->
+                                    execute(database, "set transaction read only; " + WRITE)));
             assertThatExceptionOfType(StatementRefused.class)
-                    .isThrownBy(
-                            () ->
-                                    database.jdbc(
-                                            connection -> {
-                                                connection.setReadOnly(true);
-                                                connection.setAutoCommit(false);
-                                                return database.jooq().execute(WRITE);
-                                            }));
+                    .isThrownBy(() ->
+                            database.jdbc(connection -> {
+                                connection.setReadOnly(true);
+                                connection.setAutoCommit(false);
+                                return database.jooq().execute(WRITE);
+                            }));
         }
     }
 }

@@ -82,18 +82,15 @@ abstract class FaithfulWritesContract {
         var read = labels.upsert(new Label("a", "100", 0));
         var later = labels.upsert(new Label("a", "150", 0));
         var empty = new Label("a", "", 1);
-        database.transaction(
-                () -> {
-                    assertThatExceptionOfType(StaleRow.class).isThrownBy(() -> labels.upsert(read));
-                    assertThatIllegalArgumentException()
-                            .isThrownBy(() -> labels.updatePresent(empty));
-                    assertThatIllegalArgumentException()
-                            .isThrownBy(() -> labels.upsertPresent(empty));
-                    assertThatIllegalArgumentException()
-                            .isThrownBy(() -> labels.updatePresentWhere(allRows(), empty));
-                    assertThatExceptionOfType(IllegalStateException.class)
-                            .isThrownBy(() -> labels.stream(noCondition()));
-                });
+        database.transaction(() -> {
+            assertThatExceptionOfType(StaleRow.class).isThrownBy(() -> labels.upsert(read));
+            assertThatIllegalArgumentException().isThrownBy(() -> labels.updatePresent(empty));
+            assertThatIllegalArgumentException().isThrownBy(() -> labels.upsertPresent(empty));
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> labels.updatePresentWhere(allRows(), empty));
+            assertThatExceptionOfType(IllegalStateException.class)
+                    .isThrownBy(() -> labels.stream(noCondition()));
+        });
         assertThat(labels.get("a")).contains(later);
     }
 

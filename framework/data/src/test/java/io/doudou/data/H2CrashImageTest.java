@@ -38,11 +38,10 @@ class H2CrashImageTest {
             var store = database.jdbc(H2CrashImageTest::store);
             var writers =
                     IntStream.range(0, WRITERS)
-                            .mapToObj(
-                                    id ->
-                                            Bounded.started(
-                                                    Thread.ofPlatform().daemon(),
-                                                    Executors.callable(() -> write(database, id))))
+                            .mapToObj(id ->
+                                    Bounded.started(
+                                            Thread.ofPlatform().daemon(),
+                                            Executors.callable(() -> write(database, id))))
                             .toList();
             try {
                 for (int i = 0; i < IMAGES; i++) {
@@ -67,23 +66,21 @@ class H2CrashImageTest {
         for (int i = 0; !isOver; i++) {
             var insert = "insert into a values (%d, %d)".formatted(id, i);
             database.transaction(() -> run(database, insert, "insert into b values (" + id + ")"));
-            database.transaction(
-                    () ->
-                            run(
-                                    database,
-                                    "delete from a where id = " + id,
-                                    "delete from b where id = " + id));
+            database.transaction(() ->
+                    run(
+                            database,
+                            "delete from a where id = " + id,
+                            "delete from b where id = " + id));
         }
     }
 
     private static void run(Database database, String... statements) {
         for (var sql : statements) {
-            database.jdbc(
-                    connection -> {
-                        try (var statement = connection.createStatement()) {
-                            return statement.execute(sql);
-                        }
-                    });
+            database.jdbc(connection -> {
+                try (var statement = connection.createStatement()) {
+                    return statement.execute(sql);
+                }
+            });
         }
     }
 
@@ -108,14 +105,13 @@ class H2CrashImageTest {
                     (select count(id) from b where id + 0 >= 0)\
                 """;
         try (var database = Database.at("jdbc:h2:" + image.resolve("db") + ";MAX_COMPACT_TIME=0")) {
-            return database.jdbc(
-                    connection -> {
-                        try (var statement = connection.createStatement();
-                                var row = statement.executeQuery(query)) {
-                            row.next();
-                            return List.of(row.getInt(1), row.getInt(2), row.getInt(3));
-                        }
-                    });
+            return database.jdbc(connection -> {
+                try (var statement = connection.createStatement();
+                        var row = statement.executeQuery(query)) {
+                    row.next();
+                    return List.of(row.getInt(1), row.getInt(2), row.getInt(3));
+                }
+            });
         }
     }
 }

@@ -98,10 +98,8 @@ class MigrationsTest {
             Tables.update(database, Book.class, Review.class);
             var dune = BookDao.of(database).insert(Book.of("Dune", "Herbert", "12.50"));
             assertThatExceptionOfType(ConstraintViolated.class)
-                    .isThrownBy(
-                            () ->
-                                    ReviewDao.of(database)
-                                            .insert(new Review(0, dune.id(), "Ada", 6, "")));
+                    .isThrownBy(() ->
+                            ReviewDao.of(database).insert(new Review(0, dune.id(), "Ada", 6, "")));
         }
     }
 
@@ -170,10 +168,8 @@ class MigrationsTest {
             database.jooq().execute("create table item (id bigint primary key)");
             var terms = new Planner.Terms(false, Map.of());
             var proposal =
-                    database.jdbc(
-                            each ->
-                                    new Planner(Catalog.of(each), terms)
-                                            .proposeMigration(List.of(item)));
+                    database.jdbc(each ->
+                            new Planner(Catalog.of(each), terms).proposeMigration(List.of(item)));
             var folder = Files.createDirectories(resources.resolve("db/migration"));
             Files.writeString(
                     folder.resolve("V3__index.sql"),
@@ -210,14 +206,13 @@ class MigrationsTest {
 
     private static long rows(Settings settings) {
         try (var database = Database.of(settings)) {
-            return database.jdbc(
-                    connection -> {
-                        try (var statement = connection.createStatement();
-                                var count = statement.executeQuery("select count(*) from shelf")) {
-                            count.next();
-                            return count.getLong(1);
-                        }
-                    });
+            return database.jdbc(connection -> {
+                try (var statement = connection.createStatement();
+                        var count = statement.executeQuery("select count(*) from shelf")) {
+                    count.next();
+                    return count.getLong(1);
+                }
+            });
         }
     }
 

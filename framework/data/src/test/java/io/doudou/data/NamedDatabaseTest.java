@@ -43,13 +43,12 @@ class NamedDatabaseTest {
             assertThat(main.checks()).extracting(Check::name).containsExactly("database");
             assertThat(audit.checks()).extracting(Check::name).containsExactly("database audit");
             assertThat(audit.figures())
-                    .allSatisfy(
-                            figure ->
-                                    assertThat(figure.labels())
-                                            .contains(
-                                                    figure.name().startsWith("hikaricp_")
-                                                            ? Map.entry("pool", "doudou-audit")
-                                                            : Map.entry("database", "audit")));
+                    .allSatisfy(figure ->
+                            assertThat(figure.labels())
+                                    .contains(
+                                            figure.name().startsWith("hikaricp_")
+                                                    ? Map.entry("pool", "doudou-audit")
+                                                    : Map.entry("database", "audit")));
             assertThat(main.figures())
                     .extracting(Figure::labels)
                     .allSatisfy(labels -> assertThat(labels).doesNotContainKey("database"));

@@ -49,11 +49,10 @@ class OrphansTest {
             lost.close();
             assertThatThrownBy(() -> orphans.review(lost)).isInstanceOf(SQLException.class);
             assertThat(orphans.count()).isOne();
-            eventually(
-                    () -> {
-                        orphans.review(other);
-                        return orphans.count() == 0;
-                    });
+            eventually(() -> {
+                orphans.review(other);
+                return orphans.count() == 0;
+            });
             eventually(() -> !idle.isValid(0));
         }
     }
@@ -62,16 +61,12 @@ class OrphansTest {
     void aLossAfterAnImplicitCommitHasAnUnknownOutcome() throws Exception {
         try (var relay = new Relay(Databases.create(Dialect.MARIADB));
                 var database = Database.at(relay.url())) {
-            assertThatThrownBy(
-                            () ->
-                                    database.transaction(
-                                            () -> {
-                                                database.jooq()
-                                                        .execute("create table seat (id int)");
-                                                relay.cutOpen();
-                                                database.jooq()
-                                                        .execute("insert into seat values (1)");
-                                            }))
+            assertThatThrownBy(() ->
+                            database.transaction(() -> {
+                                database.jooq().execute("create table seat (id int)");
+                                relay.cutOpen();
+                                database.jooq().execute("insert into seat values (1)");
+                            }))
                     .isInstanceOf(OutcomeUnknown.class);
         }
     }

@@ -25,12 +25,11 @@ class OwnMigrationsTest {
     @Test
     void aProgramOrAnOlderTestMayMigrateThroughAnotherAddress() {
         assertThatNoException()
-                .isThrownBy(
-                        () -> {
-                            OwnMigrations.refuseOtherTarget(Settings.none(), OWN, OTHER);
-                            OwnMigrations.refuseOtherTarget(OF_TEST, OWN, null);
-                            OwnMigrations.refuseOtherTarget(
-                                    OF_TEST.with(ProjectDefaults.SETTING, "0.5.0"), OWN, OTHER);
-                        });
+                .isThrownBy(() -> {
+                    OwnMigrations.refuseOtherTarget(Settings.none(), OWN, OTHER);
+                    OwnMigrations.refuseOtherTarget(OF_TEST, OWN, null);
+                    OwnMigrations.refuseOtherTarget(
+                            OF_TEST.with(ProjectDefaults.SETTING, "0.5.0"), OWN, OTHER);
+                });
     }
 }

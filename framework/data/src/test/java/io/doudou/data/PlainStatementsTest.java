@@ -102,10 +102,8 @@ class PlainStatementsTest {
                                 .reduce(noCondition(), Condition::or));
         assertThat(conditions)
                 .allSatisfy(condition -> assertThat(statements.of(condition)).isNull())
-                .allSatisfy(
-                        condition ->
-                                assertThat(statements.of(BOOK.TITLE.eq("x").and(condition)))
-                                        .isNull());
+                .allSatisfy(condition ->
+                        assertThat(statements.of(BOOK.TITLE.eq("x").and(condition))).isNull());
         assertThat(statements.of(noCondition(), BOOK.TITLE.asc().nullsLast())).isNull();
         assertThat(statements.of(noCondition(), BOOK.PRICE.plus(BigDecimal.ONE))).isNull();
     }

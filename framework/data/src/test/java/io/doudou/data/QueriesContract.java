@@ -83,9 +83,8 @@ abstract class QueriesContract {
     private static void assertRefused(ThrowingCallable call) {
         assertThatIllegalArgumentException()
                 .isThrownBy(call)
-                .satisfies(
-                        refused ->
-                                assertThat(((Answered) refused).fault().status()).isEqualTo(400));
+                .satisfies(refused ->
+                        assertThat(((Answered) refused).fault().status()).isEqualTo(400));
     }
 
     @Test
@@ -178,13 +177,9 @@ abstract class QueriesContract {
         long id = insert(0).getFirst().id();
         Callable<Optional<Score>> increment =
                 () ->
-                        database.transaction(
-                                () ->
-                                        scores.update(
-                                                new Score(
-                                                        id,
-                                                        scores.lock(id).orElseThrow().points()
-                                                                + 1)));
+                        database.transaction(() ->
+                                scores.update(
+                                        new Score(id, scores.lock(id).orElseThrow().points() + 1)));
         for (int round = 0; round < 10; round++) {
             Bounded.all(Thread.ofPlatform().daemon(), Collections.nCopies(4, increment));
         }

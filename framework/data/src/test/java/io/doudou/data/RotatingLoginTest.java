@@ -101,10 +101,8 @@ class RotatingLoginTest {
     private static String nameAfterReconnecting(Database database) {
         var before = connectionId(database);
         SERVER.execute("kill user shop");
-        eventually(
-                () ->
-                        catchThrowable(database::ping) == null
-                                && !connectionId(database).equals(before));
+        eventually(() ->
+                catchThrowable(database::ping) == null && !connectionId(database).equals(before));
         return "/" + database.jooq().fetchValue("select database()") + "?";
     }
 

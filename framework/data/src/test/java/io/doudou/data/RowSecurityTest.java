@@ -86,23 +86,19 @@ class RowSecurityTest {
                 var database = open(pooler.url())) {
             Bounded.all(
                     Stream.of("a", "b", "a", "b")
-                            .<Callable<Boolean>>map(
-                                    id ->
-                                            () -> {
-                                                for (int i = 0; i < 10; i++) {
-                                                    assertThat(
-                                                                    Tenant.of(id)
-                                                                            .call(
-                                                                                    () ->
-                                                                                            inEachWay(
-                                                                                                    database)))
-                                                            .containsOnly(List.of("of " + id));
-                                                    assertThatThrownBy(() -> texts(database))
-                                                            .hasMessageContaining(
-                                                                    "tenant_is_missing");
-                                                }
-                                                return true;
-                                            })
+                            .<Callable<Boolean>>map(id ->
+                                    () -> {
+                                        for (int i = 0; i < 10; i++) {
+                                            assertThat(
+                                                            Tenant.of(id)
+                                                                    .call(() ->
+                                                                            inEachWay(database)))
+                                                    .containsOnly(List.of("of " + id));
+                                            assertThatThrownBy(() -> texts(database))
+                                                    .hasMessageContaining("tenant_is_missing");
+                                        }
+                                        return true;
+                                    })
                             .toList());
         }
     }
@@ -148,39 +144,29 @@ class RowSecurityTest {
     @Test
     void aTransactionFollowsTheTenantThroughSavepoints() {
         try (var database = openAsOwner()) {
-            database.transaction(
-                    () -> {
-                        assertThat(Tenant.of("a").call(() -> texts(database)))
-                                .containsExactly("of a");
-                        assertThatThrownBy(
-                                        () ->
-                                                Tenant.of("b")
-                                                        .run(
-                                                                () ->
-                                                                        database.transaction(
-                                                                                () -> {
-                                                                                    assertThat(
-                                                                                                    texts(
-                                                                                                            database))
-                                                                                            .containsExactly(
-                                                                                                    "of b");
-                                                                                    database.jooq()
-                                                                                            .execute(
-                                                                                                    "update"
-                                                                                                        + " note"
-                                                                                                        + " set tenant"
-                                                                                                        + " = 'a',"
-                                                                                                        + " code"
-                                                                                                        + " = 'd'");
-                                                                                })))
-                                .hasMessageContaining("row-level security");
-                        assertThat(Tenant.of("b").call(() -> texts(database)))
-                                .containsExactly("of b");
-                        assertThat(Tenant.ALL.call(() -> texts(database)))
-                                .containsExactly("of a", "of b");
-                        assertThatThrownBy(() -> texts(database))
-                                .hasMessageContainingAll("tenant_is_missing", "Tenant.of(id).run");
-                    });
+            database.transaction(() -> {
+                assertThat(Tenant.of("a").call(() -> texts(database))).containsExactly("of a");
+                assertThatThrownBy(() ->
+                                Tenant.of("b")
+                                        .run(() ->
+                                                database.transaction(() -> {
+                                                    assertThat(texts(database))
+                                                            .containsExactly("of b");
+                                                    database.jooq()
+                                                            .execute(
+                                                                    "update"
+                                                                            + " note"
+                                                                            + " set tenant"
+                                                                            + " = 'a',"
+                                                                            + " code"
+                                                                            + " = 'd'");
+                                                })))
+                        .hasMessageContaining("row-level security");
+                assertThat(Tenant.of("b").call(() -> texts(database))).containsExactly("of b");
+                assertThat(Tenant.ALL.call(() -> texts(database))).containsExactly("of a", "of b");
+                assertThatThrownBy(() -> texts(database))
+                        .hasMessageContainingAll("tenant_is_missing", "Tenant.of(id).run");
+            });
         }
     }
 
@@ -194,17 +180,16 @@ class RowSecurityTest {
                                             + " all select text from note")
                             .fetchSize(1);
             for (var other : List.of(Tenant.of("b"), Tenant.ALL)) {
-                database.transaction(
-                        () -> {
-                            try (var rows = Tenant.of("a").call(query::fetchLazy)) {
-                                var seen = new ArrayList<Object>();
-                                for (var row : rows) {
-                                    seen.add(row.get(0));
-                                    assertThat(other.call(() -> texts(database))).contains("of b");
-                                }
-                                assertThat(seen).containsExactly("of a", "of a", "of a");
-                            }
-                        });
+                database.transaction(() -> {
+                    try (var rows = Tenant.of("a").call(query::fetchLazy)) {
+                        var seen = new ArrayList<Object>();
+                        for (var row : rows) {
+                            seen.add(row.get(0));
+                            assertThat(other.call(() -> texts(database))).contains("of b");
+                        }
+                        assertThat(seen).containsExactly("of a", "of a", "of a");
+                    }
+                });
             }
         }
     }
@@ -213,33 +198,29 @@ class RowSecurityTest {
     void aCursorAndABatchKeepTheirTenant() {
         try (var database = openAsOwner()) {
             var a = Tenant.of("a");
-            a.run(
-                    () ->
-                            database.transaction(
-                                    () -> {
-                                        var seen = new ArrayList<Object>();
-                                        try (var rows =
-                                                database.jooq()
-                                                        .resultQuery("select text from note")
-                                                        .fetchSize(1)
-                                                        .fetchLazy()) {
-                                            for (var row : rows) {
-                                                seen.add(row.get(0));
-                                                Tenant.ALL.call(() -> texts(database));
-                                            }
-                                        }
-                                        assertThat(seen).containsExactly("of a");
-                                    }));
-            database.jdbc(
-                    connection -> {
-                        try (var update =
-                                connection.prepareStatement("update note set text = 'new'")) {
-                            a.call(() -> add(update));
-                            assertThatThrownBy(() -> Tenant.of("b").call(() -> add(update)))
-                                    .hasMessageContaining("a batch has one tenant");
-                            return Tenant.of("b").call(update::executeBatch);
+            a.run(() ->
+                    database.transaction(() -> {
+                        var seen = new ArrayList<Object>();
+                        try (var rows =
+                                database.jooq()
+                                        .resultQuery("select text from note")
+                                        .fetchSize(1)
+                                        .fetchLazy()) {
+                            for (var row : rows) {
+                                seen.add(row.get(0));
+                                Tenant.ALL.call(() -> texts(database));
+                            }
                         }
-                    });
+                        assertThat(seen).containsExactly("of a");
+                    }));
+            database.jdbc(connection -> {
+                try (var update = connection.prepareStatement("update note set text = 'new'")) {
+                    a.call(() -> add(update));
+                    assertThatThrownBy(() -> Tenant.of("b").call(() -> add(update)))
+                            .hasMessageContaining("a batch has one tenant");
+                    return Tenant.of("b").call(update::executeBatch);
+                }
+            });
             assertThat(Tenant.ALL.call(() -> texts(database))).containsExactly("new", "of b");
         }
     }
@@ -385,19 +366,14 @@ class RowSecurityTest {
                     .contains("all_notes");
             assertThat(log.with("lack the tenant")).isEmpty();
             Tenant.of("a")
-                    .run(
-                            () -> {
-                                assertThat(texts(database)).containsExactly("of a");
-                                assertThat(database.jooq().fetch("select * from of_invoker"))
-                                        .hasSize(1);
-                                for (var view : List.of("of_admin", "totals")) {
-                                    assertThatThrownBy(
-                                                    () ->
-                                                            database.jooq()
-                                                                    .fetch("select * from " + view))
-                                            .hasMessageContaining(view + " has tenants");
-                                }
-                            });
+                    .run(() -> {
+                        assertThat(texts(database)).containsExactly("of a");
+                        assertThat(database.jooq().fetch("select * from of_invoker")).hasSize(1);
+                        for (var view : List.of("of_admin", "totals")) {
+                            assertThatThrownBy(() -> database.jooq().fetch("select * from " + view))
+                                    .hasMessageContaining(view + " has tenants");
+                        }
+                    });
         }
     }
 
@@ -406,13 +382,12 @@ class RowSecurityTest {
         try (var database = openAsOwner()) {
             var jooq = database.jooq();
             Tables.update(database, Stock.class);
-            Tenant.ALL.run(
-                    () ->
-                            jooq.execute(
-                                    "insert into note (id, tenant, code, text) select i, i % 100,"
-                                        + " i, '' from generate_series(100, 20099) i; insert into"
-                                        + " stock select i % 100, i, 0, 0 from generate_series(1,"
-                                        + " 20000) i; analyze note, stock"));
+            Tenant.ALL.run(() ->
+                    jooq.execute(
+                            "insert into note (id, tenant, code, text) select i, i % 100,"
+                                    + " i, '' from generate_series(100, 20099) i; insert into"
+                                    + " stock select i % 100, i, 0, 0 from generate_series(1,"
+                                    + " 20000) i; analyze note, stock"));
 
             for (var query : List.of("select * from note", "select * from stock")) {
                 assertThat(Tenant.of("7").call(() -> jooq.fetch("explain " + query).formatCSV()))
@@ -427,30 +402,22 @@ class RowSecurityTest {
     @Test
     void copyHasTheTenantOfItsWork() {
         try (var database = openAsOwner()) {
-            database.transaction(
-                    () -> {
-                        Tenant.ALL.call(() -> texts(database));
-                        var copied =
-                                Tenant.of("a")
-                                        .call(
-                                                () ->
-                                                        database.jdbc(
-                                                                connection -> {
-                                                                    var copy =
-                                                                            connection
-                                                                                    .unwrap(
-                                                                                            PGConnection
-                                                                                                    .class)
-                                                                                    .getCopyAPI()
-                                                                                    .copyOut(
-                                                                                            "copy note"
-                                                                                                + " to stdout");
-                                                                    assertThat(copy.readFromCopy())
-                                                                            .isNotNull();
-                                                                    return copy.readFromCopy();
-                                                                }));
-                        assertThat(copied).isNull();
-                    });
+            database.transaction(() -> {
+                Tenant.ALL.call(() -> texts(database));
+                var copied =
+                        Tenant.of("a")
+                                .call(() ->
+                                        database.jdbc(connection -> {
+                                            var copy =
+                                                    connection
+                                                            .unwrap(PGConnection.class)
+                                                            .getCopyAPI()
+                                                            .copyOut("copy note" + " to stdout");
+                                            assertThat(copy.readFromCopy()).isNotNull();
+                                            return copy.readFromCopy();
+                                        }));
+                assertThat(copied).isNull();
+            });
         }
     }
 
@@ -470,10 +437,8 @@ class RowSecurityTest {
             configuration.addMapper(CachedMapper.class);
             configuration.addInterceptor(new MyBatisPlugin());
             try (var session = new SqlSessionFactoryBuilder().build(configuration).openSession()) {
-                assertThatThrownBy(
-                                () ->
-                                        Tenant.of("a")
-                                                .call(session.getMapper(CachedMapper.class)::texts))
+                assertThatThrownBy(() ->
+                                Tenant.of("a").call(session.getMapper(CachedMapper.class)::texts))
                         .hasMessageContaining("set useCache to false");
             }
         }

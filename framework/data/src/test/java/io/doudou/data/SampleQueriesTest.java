@@ -24,11 +24,10 @@ class SampleQueriesTest {
             var books = BookDao.of(database);
             var dune = books.insert(Book.of("Dune", "Herbert", "12.50"));
             var spans = new ArrayList<String>();
-            database.recordSpans(
-                    (name, _) -> {
-                        spans.add(name);
-                        return new Ignored();
-                    });
+            database.recordSpans((name, _) -> {
+                spans.add(name);
+                return new Ignored();
+            });
 
             warmUp(database);
 

@@ -91,18 +91,14 @@ class SilentConnectionsTest {
 
     private static void aLargeWriteEnds(Relay relay, Database database) {
         assertThatExceptionOfType(OutcomeUnknown.class)
-                .isThrownBy(
-                        () ->
-                                database.jdbc(
-                                        connection -> {
-                                            try (var query =
-                                                    connection.prepareStatement(
-                                                            "select length(?)")) {
-                                                query.setBytes(1, new byte[16 << 20]);
-                                                relay.silenceOpen();
-                                                return query.execute();
-                                            }
-                                        }));
+                .isThrownBy(() ->
+                        database.jdbc(connection -> {
+                            try (var query = connection.prepareStatement("select length(?)")) {
+                                query.setBytes(1, new byte[16 << 20]);
+                                relay.silenceOpen();
+                                return query.execute();
+                            }
+                        }));
     }
 
     private static void aLongStatementGoesOn(Relay relay, Database database) {
@@ -112,11 +108,10 @@ class SilentConnectionsTest {
 
     private static void aListenerGoesOn(Relay relay, Database database) {
         var notifications =
-                database.jdbc(
-                        connection ->
-                                connection
-                                        .unwrap(PGConnection.class)
-                                        .getNotifications(LONG_SECONDS * 1000));
+                database.jdbc(connection ->
+                        connection
+                                .unwrap(PGConnection.class)
+                                .getNotifications(LONG_SECONDS * 1000));
         assertThat(notifications).isNullOrEmpty();
     }
 
@@ -221,13 +216,11 @@ class SilentConnectionsTest {
 
     private static void aTransactionEnds(Relay relay, Database database) {
         assertThatExceptionOfType(DatabaseUnavailable.class)
-                .isThrownBy(
-                        () ->
-                                database.transaction(
-                                        () -> {
-                                            relay.silenceOpen();
-                                            execute(database, "select 1");
-                                        }))
+                .isThrownBy(() ->
+                        database.transaction(() -> {
+                            relay.silenceOpen();
+                            execute(database, "select 1");
+                        }))
                 .withStackTraceContaining("of silence");
     }
 
@@ -235,12 +228,11 @@ class SilentConnectionsTest {
     private static void idleConnectionsAreReplacedTogether(Relay relay, Database database) {
         eventually(() -> relay.accepted() >= 20);
         database.transaction(() -> sleep(database, 2));
-        database.jdbc(
-                _ -> {
-                    relay.silenceOpen();
-                    execute(database, "select 1");
-                    return true;
-                });
+        database.jdbc(_ -> {
+            relay.silenceOpen();
+            execute(database, "select 1");
+            return true;
+        });
     }
 
     private static void sleep(Database database, int seconds) {
@@ -252,12 +244,11 @@ class SilentConnectionsTest {
     }
 
     static void execute(Database database, String sql) {
-        database.jdbc(
-                connection -> {
-                    try (var statement = connection.createStatement()) {
-                        return statement.execute(sql);
-                    }
-                });
+        database.jdbc(connection -> {
+            try (var statement = connection.createStatement()) {
+                return statement.execute(sql);
+            }
+        });
     }
 
     static Database open(String url, int connections) {

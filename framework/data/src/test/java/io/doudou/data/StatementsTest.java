@@ -175,13 +175,12 @@ class StatementsTest {
         try (var database = Database.at(Databases.create(Dialect.H2))) {
             var done = new ArrayList<String>();
             database.afterCommit(() -> done.add("at once"));
-            database.transaction(
-                    () -> {
-                        database.afterCommit(() -> done.add("committed"));
-                        assertThatExceptionOfType(IllegalStateException.class)
-                                .isThrownBy(() -> database.transaction(() -> fail(database, done)));
-                        assertThat(done).containsExactly("at once");
-                    });
+            database.transaction(() -> {
+                database.afterCommit(() -> done.add("committed"));
+                assertThatExceptionOfType(IllegalStateException.class)
+                        .isThrownBy(() -> database.transaction(() -> fail(database, done)));
+                assertThat(done).containsExactly("at once");
+            });
             assertThatExceptionOfType(IllegalStateException.class)
                     .isThrownBy(() -> database.transaction(() -> fail(database, done)));
             assertThat(done).containsExactly("at once", "committed");

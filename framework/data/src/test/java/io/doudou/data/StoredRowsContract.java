@@ -150,11 +150,10 @@ abstract class StoredRowsContract {
         assertThat(database.jooq().fetch("select points, id from score").into(Score.class))
                 .containsExactly(score);
         assertThatExceptionOfType(MappingException.class)
-                .isThrownBy(
-                        () ->
-                                database.jooq()
-                                        .fetch("select 1.5 as points, id from score")
-                                        .into(Score.class))
+                .isThrownBy(() ->
+                        database.jooq()
+                                .fetch("select 1.5 as points, id from score")
+                                .into(Score.class))
                 .withMessageContaining("points");
     }
 

@@ -38,12 +38,11 @@ class TourTest {
         assertThat(page.items()).extracting(Book::title).containsExactly("Emma");
         assertThat(renamed).isPresent();
 
-        database.transaction(
-                () -> {
-                    var emma = books.select(BOOK.TITLE.eq("Emma")).getFirst();
-                    books.delete(emma.id());
-                    ReviewDao.of(database).insert(new Review(0, dune.id(), "Ada", 5, ""));
-                });
+        database.transaction(() -> {
+            var emma = books.select(BOOK.TITLE.eq("Emma")).getFirst();
+            books.delete(emma.id());
+            ReviewDao.of(database).insert(new Review(0, dune.id(), "Ada", 5, ""));
+        });
         var careful = Transaction.PLAIN.isolated(Isolation.SERIALIZABLE).attempts(3);
         int sold = database.transaction(careful, () -> books.deleteWhere(BOOK.STARS.lt(2)));
         assertThat(sold).isZero();

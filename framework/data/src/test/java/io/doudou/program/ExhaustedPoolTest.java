@@ -91,24 +91,22 @@ class ExhaustedPoolTest {
         var here = " at " + getClass().getName();
         try (var _ = postings.stream(noCondition());
                 var _ = database.dataSource().getConnection()) {
-            database.transaction(
-                    () -> {
-                        var other = CompletableFuture.runAsync(() -> postings.get(1L));
-                        assertThat(
-                                        other.handle((_, failure) -> failure.getCause())
-                                                .orTimeout(1, TimeUnit.MINUTES)
-                                                .join())
-                                .isInstanceOf(DatabaseUnavailable.class)
-                                .hasMessageContainingAll(
-                                        "the pool is exhausted",
-                                        "1 by a stream opened" + here,
-                                        "1 by a library's session opened" + here,
-                                        "1 by a transaction running" + here)
-                                .cause()
-                                .hasFieldOrPropertyWithValue("SQLState", "PX001");
-                        assertThat(database.workers().toString())
-                                .contains("a stream opened" + here);
-                    });
+            database.transaction(() -> {
+                var other = CompletableFuture.runAsync(() -> postings.get(1L));
+                assertThat(
+                                other.handle((_, failure) -> failure.getCause())
+                                        .orTimeout(1, TimeUnit.MINUTES)
+                                        .join())
+                        .isInstanceOf(DatabaseUnavailable.class)
+                        .hasMessageContainingAll(
+                                "the pool is exhausted",
+                                "1 by a stream opened" + here,
+                                "1 by a library's session opened" + here,
+                                "1 by a transaction running" + here)
+                        .cause()
+                        .hasFieldOrPropertyWithValue("SQLState", "PX001");
+                assertThat(database.workers().toString()).contains("a stream opened" + here);
+            });
         }
         assertThat(database.workers()).allMatch(each -> each.failingSince().isEmpty());
     }

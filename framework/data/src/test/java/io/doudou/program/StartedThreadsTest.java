@@ -62,14 +62,13 @@ class StartedThreadsTest {
 
         try (var log = new LogLines(Database.class);
                 var pool = Executors.newVirtualThreadPerTaskExecutor()) {
-            database.transaction(
-                    () -> {
-                        Bounded.joined(runAsync(() -> postings.get(1L), pool));
-                        for (int i = 0; i < 2; i++) {
-                            assertThatThrownBy(() -> Bounded.joined(runAsync(task, pool)))
-                                    .hasStackTraceContaining("a transaction has started");
-                        }
-                    });
+            database.transaction(() -> {
+                Bounded.joined(runAsync(() -> postings.get(1L), pool));
+                for (int i = 0; i < 2; i++) {
+                    assertThatThrownBy(() -> Bounded.joined(runAsync(task, pool)))
+                            .hasStackTraceContaining("a transaction has started");
+                }
+            });
             assertThat(postings.countAll()).isZero();
             assertThat(log.with("SEVERE refused: this write runs on a thread that")).hasSize(2);
 
@@ -83,14 +82,9 @@ class StartedThreadsTest {
         open("0.6.0");
         Runnable asAda = () -> Caller.named("ada").run(task);
 
-        assertThatThrownBy(
-                        () ->
-                                database.transaction(
-                                        () ->
-                                                Bounded.joined(
-                                                        runAsync(
-                                                                asAda,
-                                                                Thread::startVirtualThread))))
+        assertThatThrownBy(() ->
+                        database.transaction(
+                                () -> Bounded.joined(runAsync(asAda, Thread::startVirtualThread))))
                 .hasStackTraceContaining("a transaction has started");
         assertThat(postings.countAll()).isZero();
     }
@@ -117,12 +111,11 @@ class StartedThreadsTest {
         Executor threads = Thread::startVirtualThread;
 
         try (var log = new LogLines(Database.class)) {
-            database.transaction(
-                    () -> {
-                        Bounded.joined(runAsync(() -> Caller.PROGRAM.run(task), threads));
-                        database.afterCommit(
-                                () -> Bounded.joined(runAsync(() -> postings.delete(1L), threads)));
-                    });
+            database.transaction(() -> {
+                Bounded.joined(runAsync(() -> Caller.PROGRAM.run(task), threads));
+                database.afterCommit(
+                        () -> Bounded.joined(runAsync(() -> postings.delete(1L), threads)));
+            });
             assertThat(log.with("a transaction has started")).isEmpty();
         }
         assertThat(postings.countAll()).isZero();
@@ -134,11 +127,10 @@ class StartedThreadsTest {
 
         try (var log = new LogLines(Database.class);
                 var second = Database.of(settings)) {
-            database.transaction(
-                    () -> {
-                        Bounded.joined(runAsync(task, Thread::startVirtualThread));
-                        PostingDao.of(second).insert(new Posting(2, 0));
-                    });
+            database.transaction(() -> {
+                Bounded.joined(runAsync(task, Thread::startVirtualThread));
+                PostingDao.of(second).insert(new Posting(2, 0));
+            });
             assertThat(log.with("a transaction has started")).hasSize(1);
             assertThat(log.with("another Database object")).hasSize(1);
         }

@@ -17,12 +17,11 @@ final class OwnErrors {
      */
     static Optional<ErrorForm<?>> ofCaller() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(
-                        frames ->
-                                frames.<Class<?>>map(it -> it.getDeclaringClass().getNestHost())
-                                        .filter(it -> !it.isInterface())
-                                        .filter(it -> it.isAnnotationPresent(Errors.class))
-                                        .findFirst())
+                .walk(frames ->
+                        frames.<Class<?>>map(it -> it.getDeclaringClass().getNestHost())
+                                .filter(it -> !it.isInterface())
+                                .filter(it -> it.isAnnotationPresent(Errors.class))
+                                .findFirst())
                 .map(OwnErrors::generatedFor);
     }
 

@@ -156,21 +156,16 @@ final class PublicTools {
     private Optional<OfferedTool> tool(PublicService service, ToolEntry entry) {
         var ofService = ToolDocument.access(entry.json());
         return service.routes().stream()
-                .filter(
-                        route ->
-                                route.method().equals(entry.method())
-                                        && route.path().equals(entry.path()))
+                .filter(route ->
+                        route.method().equals(entry.method()) && route.path().equals(entry.path()))
                 .findFirst()
                 .map(route -> login.access(route.access()))
-                .map(
-                        ofGateway ->
-                                new OfferedTool(
-                                        entry,
-                                        caller ->
-                                                ofGateway.allows(caller)
-                                                        && ofService.allows(caller),
-                                        List.of(ofGateway, ofService),
-                                        request -> forward(service.name(), entry, request)));
+                .map(ofGateway ->
+                        new OfferedTool(
+                                entry,
+                                caller -> ofGateway.allows(caller) && ofService.allows(caller),
+                                List.of(ofGateway, ofService),
+                                request -> forward(service.name(), entry, request)));
     }
 
     private Response forward(String service, ToolEntry entry, RouteRequest call) throws Exception {

@@ -135,10 +135,8 @@ class BelowPrefixTest {
     void aThirdPartyGetsTheCredentialThatAFilterHasSet() throws Exception {
         var gateway =
                 gateway("/a=" + node(RawNode.ok("1")), keyIn("bearer"))
-                        .filter(
-                                (request, next) ->
-                                        next.handle(
-                                                request.with("Authorization", "Bearer theirs")));
+                        .filter((request, next) ->
+                                next.handle(request.with("Authorization", "Bearer theirs")));
 
         client(gateway).get("/a/x", "Authorization: Bearer " + KEY);
 
@@ -149,17 +147,14 @@ class BelowPrefixTest {
     void aHeaderOfAFilterCannotBeSentInAnotherSpelling() throws Exception {
         var gateway =
                 gateway("/a=" + node(RawNode.ok("1")), Map.of())
-                        .filter(
-                                (request, next) ->
-                                        next.handle(
-                                                request.with("X-User", "guest").without("X-Admin")))
-                        .filter(
-                                (request, next) ->
-                                        next.handle(
-                                                request.with("shop_id", "7")
-                                                        .with("new_name", "1")
-                                                        .without("New-Name")
-                                                        .without("X_Kept")));
+                        .filter((request, next) ->
+                                next.handle(request.with("X-User", "guest").without("X-Admin")))
+                        .filter((request, next) ->
+                                next.handle(
+                                        request.with("shop_id", "7")
+                                                .with("new_name", "1")
+                                                .without("New-Name")
+                                                .without("X_Kept")));
 
         client(gateway)
                 .get(
@@ -208,14 +203,13 @@ class BelowPrefixTest {
                         "{\"status\":403,\"code\":\"" + code + "\",\"detail\":\"No.\"}");
         var node =
                 opened.add(
-                        new RawNode(
-                                connection -> {
-                                    while (connection.headerLines().contains("Origin: http://x")) {
-                                        connection.send(refusal);
-                                    }
-                                    connection.send(SWITCHED);
-                                    connection.in().readAllBytes();
-                                }));
+                        new RawNode(connection -> {
+                            while (connection.headerLines().contains("Origin: http://x")) {
+                                connection.send(refusal);
+                            }
+                            connection.send(SWITCHED);
+                            connection.in().readAllBytes();
+                        }));
 
         assertThat(
                         socket(
@@ -272,12 +266,11 @@ class BelowPrefixTest {
         var late = new CountDownLatch(1);
         var slow =
                 opened.add(
-                                new RawNode(
-                                        connection -> {
-                                            received.add(connection.request());
-                                            late.await();
-                                            connection.send(RawNode.ok("1"));
-                                        }))
+                                new RawNode(connection -> {
+                                    received.add(connection.request());
+                                    late.await();
+                                    connection.send(RawNode.ok("1"));
+                                }))
                         .address();
         var settings =
                 Map.of(

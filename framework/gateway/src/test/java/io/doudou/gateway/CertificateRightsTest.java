@@ -70,10 +70,9 @@ class CertificateRightsTest {
         server = Certificate.make(folder, "ip:127.0.0.1");
         shop = Certificate.client(folder, "shop");
         ledger = CLUSTER.join(asServer(Map.of("GDD_LOGIN_API_KEYS", "cron:" + KEY)));
-        ledger.filter(
-                (request, next) ->
-                        ScopedValue.where(HAS_CERTIFICATE, request.clientCertificate().isPresent())
-                                .call(() -> next.handle(request)));
+        ledger.filter((request, next) ->
+                ScopedValue.where(HAS_CERTIFICATE, request.clientCertificate().isPresent())
+                        .call(() -> next.handle(request)));
         ledger.serve(LedgerRoutes.of(new Visits())).start();
         gateway = Gateway.on(CLUSTER.join(asClient(Map.of("GDD_MCP_PATH", "/mcp")))).start();
         var context =
@@ -144,11 +143,10 @@ class CertificateRightsTest {
                                         "shop=program",
                                         "GDD_LOGIN_TENANT_ROLE",
                                         "program")));
-        service.filter(
-                (request, next) -> {
-                    seen.set(Tenant.find());
-                    return next.handle(request);
-                });
+        service.filter((request, next) -> {
+            seen.set(Tenant.find());
+            return next.handle(request);
+        });
         service.serve(
                         LedgerRoutes.of(
                                 LedgerClient.of(

@@ -66,11 +66,8 @@ class ClosedByDefaultTest {
                         "GDD_RATE_ADDRESS", "100000/s");
         node = CLUSTER.join(settings).serve(shop());
         node.serve(versioned("1")).serve(versioned("2").asPublic());
-        node.filter(
-                (request, next) ->
-                        request.path().contains("public")
-                                ? Response.of(403)
-                                : next.handle(request));
+        node.filter((request, next) ->
+                request.path().contains("public") ? Response.of(403) : next.handle(request));
         node.start();
         CLUSTER.await(gateway, "/users/7", 200);
         eventually(() -> CLUSTER.get(gateway, "/shelf", "V", "2").statusCode() == 200);
@@ -78,11 +75,10 @@ class ClosedByDefaultTest {
 
     private static Routes shop() {
         return Routes.of("shop", ClosedByDefaultTest.class)
-                .documented(
-                        name ->
-                                name.endsWith(".openapi.json")
-                                        ? new ByteArrayInputStream(DOCUMENT.getBytes(UTF_8))
-                                        : null)
+                .documented(name ->
+                        name.endsWith(".openapi.json")
+                                ? new ByteArrayInputStream(DOCUMENT.getBytes(UTF_8))
+                                : null)
                 .route(named("GET", "/users/{id}").asPublic())
                 .route(named("GET", "/{page}").allowing(Access.ANYONE).asPublic())
                 .route(named("POST", "/{page}").asPublic())
@@ -144,11 +140,8 @@ class ClosedByDefaultTest {
 
         assertThat(client.json(Procedures.call("Shop.Open").body("text", TEXT, ""), TEXT))
                 .isEqualTo("open");
-        assertThatThrownBy(
-                        () ->
-                                client.json(
-                                        Procedures.call("Shop.Secret").body("text", TEXT, ""),
-                                        TEXT))
+        assertThatThrownBy(() ->
+                        client.json(Procedures.call("Shop.Secret").body("text", TEXT, ""), TEXT))
                 .isInstanceOf(Fault.class);
         assertThat(grpc(node).json(Procedures.call("Shop.Secret").body("text", TEXT, ""), TEXT))
                 .isEqualTo("secret");

@@ -81,12 +81,11 @@ class CountedOutcomesTest {
     void aClientThatLeavesIsNoErrorOfTheServer() throws Exception {
         var arrived = new CountDownLatch(1);
         var site =
-                site(
-                        _ -> {
-                            arrived.countDown();
-                            new CountDownLatch(1).await();
-                            return Response.noContent();
-                        });
+                site(_ -> {
+                    arrived.countDown();
+                    new CountDownLatch(1).await();
+                    return Response.noContent();
+                });
         var gateway = gateway("/py=" + site.address());
 
         try (var client = new Socket("127.0.0.1", URI.create(gateway.address()).getPort())) {
@@ -119,10 +118,8 @@ class CountedOutcomesTest {
 
             eventually(() -> !api("traces").at("traces").elements().isEmpty());
             assertThat(page("prometheus")).contains("status=\"" + status / 100 + "xx\"} 1\n");
-            eventually(
-                    () ->
-                            page("prometheus")
-                                    .contains("response_status{status=\"" + status + "\"} 1\n"));
+            eventually(() ->
+                    page("prometheus").contains("response_status{status=\"" + status + "\"} 1\n"));
             assertThat(api("map").at("edges").elements())
                     .extracting(each -> each.at("errors").text())
                     .containsExactly(errors, errors);
@@ -130,33 +127,32 @@ class CountedOutcomesTest {
     }
 
     private static RawNode grpcNode(boolean isLate, String code) throws IOException {
-        return new RawNode(
-                connection -> {
-                    connection.in().readNBytes(RawHttp2.PREFACE.length());
-                    connection.sendFrame(RawHttp2.SETTINGS, 0, 0, new byte[0]);
-                    var frame = RawHttp2.Frame.read(connection.in());
-                    while (frame.type() != RawHttp2.HEADERS) {
-                        frame = RawHttp2.Frame.read(connection.in());
-                    }
-                    if (isLate) {
-                        connection.sendFrame(
-                                RawHttp2.HEADERS,
-                                RawHttp2.END_HEADERS,
-                                frame.stream(),
-                                RawHttp2.literals(":status", "200"));
-                        connection.sendFrame(RawHttp2.DATA, 0, frame.stream(), new byte[5]);
-                    }
-                    var last =
-                            isLate
-                                    ? RawHttp2.literals("grpc-status", code)
-                                    : RawHttp2.literals(":status", "200", "grpc-status", code);
-                    connection.sendFrame(
-                            RawHttp2.HEADERS,
-                            RawHttp2.END_HEADERS | RawHttp2.END_STREAM,
-                            frame.stream(),
-                            last);
-                    connection.in().readAllBytes();
-                });
+        return new RawNode(connection -> {
+            connection.in().readNBytes(RawHttp2.PREFACE.length());
+            connection.sendFrame(RawHttp2.SETTINGS, 0, 0, new byte[0]);
+            var frame = RawHttp2.Frame.read(connection.in());
+            while (frame.type() != RawHttp2.HEADERS) {
+                frame = RawHttp2.Frame.read(connection.in());
+            }
+            if (isLate) {
+                connection.sendFrame(
+                        RawHttp2.HEADERS,
+                        RawHttp2.END_HEADERS,
+                        frame.stream(),
+                        RawHttp2.literals(":status", "200"));
+                connection.sendFrame(RawHttp2.DATA, 0, frame.stream(), new byte[5]);
+            }
+            var last =
+                    isLate
+                            ? RawHttp2.literals("grpc-status", code)
+                            : RawHttp2.literals(":status", "200", "grpc-status", code);
+            connection.sendFrame(
+                    RawHttp2.HEADERS,
+                    RawHttp2.END_HEADERS | RawHttp2.END_STREAM,
+                    frame.stream(),
+                    last);
+            connection.in().readAllBytes();
+        });
     }
 
     private Application site(Handler handler) {

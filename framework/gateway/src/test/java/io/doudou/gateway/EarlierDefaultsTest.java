@@ -237,18 +237,17 @@ class EarlierDefaultsTest {
         var service =
                 program()
                         .serve(notes())
-                        .filter(
-                                (it, next) ->
-                                        next.handle(
-                                                new Request(
-                                                        "PUT",
-                                                        "/v1" + it.path(),
-                                                        it.query(),
-                                                        it.pathVariables(),
-                                                        it.headers(),
-                                                        it.body(),
-                                                        it.remoteAddress(),
-                                                        it.scheme())))
+                        .filter((it, next) ->
+                                next.handle(
+                                        new Request(
+                                                "PUT",
+                                                "/v1" + it.path(),
+                                                it.query(),
+                                                it.pathVariables(),
+                                                it.headers(),
+                                                it.body(),
+                                                it.remoteAddress(),
+                                                it.scheme())))
                         .filter((it, next) -> next.handle(it.with("X-Team", line(it))))
                         .start();
 
@@ -287,11 +286,10 @@ class EarlierDefaultsTest {
 
     private String report(String scheme, Application server) {
         var caller = cluster.caller("notes", scheme, server);
-        caller.callFilter(
-                (attempt, next) -> {
-                    attempt.header("X-Team", "client");
-                    next.run();
-                });
+        caller.callFilter((attempt, next) -> {
+            attempt.header("X-Team", "client");
+            next.run();
+        });
         try (var values =
                 caller.client("notes")
                         .items(Procedures.call("Notes.Report").body("text", TEXT, ""), TEXT)) {

@@ -100,15 +100,12 @@ class FilterContractTest {
             assertThat(
                             CallScope.NONE
                                     .with("tenant", "other")
-                                    .call(
-                                            () ->
-                                                    client("grpc")
-                                                            .json(
-                                                                    Procedures.call("Notes.Header")
-                                                                            .body(
-                                                                                    "name", TEXT,
-                                                                                    "tenant"),
-                                                                    TEXT)))
+                                    .call(() ->
+                                            client("grpc")
+                                                    .json(
+                                                            Procedures.call("Notes.Header")
+                                                                    .body("name", TEXT, "tenant"),
+                                                            TEXT)))
                     .isEqualTo("[own]");
         }
     }
@@ -136,12 +133,10 @@ class FilterContractTest {
         @CsvSource({"http,HTTP", "grpc,GRPC", "ws,OTHER"})
         void itSeesTheVerbAndPathOfTheRouteInEveryProtocol(String scheme, String protocol) {
             var seen = new ConcurrentLinkedQueue<String>();
-            change(
-                    request -> {
-                        seen.add(
-                                request.method() + " " + request.path() + " " + request.protocol());
-                        return request;
-                    });
+            change(request -> {
+                seen.add(request.method() + " " + request.path() + " " + request.protocol());
+                return request;
+            });
 
             try (var numbers =
                     client(scheme)
@@ -162,17 +157,16 @@ class FilterContractTest {
 
         @Test
         void aChangedQueryTakesEffectAndStaysAQuery() throws Exception {
-            change(
-                    it ->
-                            new Request(
-                                    it.method(),
-                                    it.path(),
-                                    "owner=me",
-                                    it.pathVariables(),
-                                    it.headers(),
-                                    it.body(),
-                                    it.remoteAddress(),
-                                    it.scheme()));
+            change(it ->
+                    new Request(
+                            it.method(),
+                            it.path(),
+                            "owner=me",
+                            it.pathVariables(),
+                            it.headers(),
+                            it.body(),
+                            it.remoteAddress(),
+                            it.scheme()));
             assertThat(get("/notes/7?owner=other")).contains("owner=me");
 
             change(request -> request.withQuery("owner=书 #\r\nX-Team: b"));
@@ -219,17 +213,16 @@ class FilterContractTest {
         @ParameterizedTest
         @ValueSource(strings = {"http", "grpc"})
         void aChangedHeaderReachesItsParameter(String scheme) {
-            change(
-                    it ->
-                            new Request(
-                                    it.method(),
-                                    it.path(),
-                                    it.query(),
-                                    it.pathVariables(),
-                                    it.with("X-Team", "own").headers(),
-                                    it.body(),
-                                    it.remoteAddress(),
-                                    it.scheme()));
+            change(it ->
+                    new Request(
+                            it.method(),
+                            it.path(),
+                            it.query(),
+                            it.pathVariables(),
+                            it.with("X-Team", "own").headers(),
+                            it.body(),
+                            it.remoteAddress(),
+                            it.scheme()));
 
             assertThat(find(scheme)).isEqualTo("id=7 owner=other team=own");
         }
@@ -258,13 +251,12 @@ class FilterContractTest {
         @Test
         void itSeesJsonAsBytesHoweverTheClientSendsIt() throws Exception {
             var seen = new ConcurrentLinkedQueue<String>();
-            change(
-                    request -> {
-                        if (request.body() instanceof Body.Bytes bytes) {
-                            seen.add(new String(bytes.content(), UTF_8));
-                        }
-                        return request;
-                    });
+            change(request -> {
+                if (request.body() instanceof Body.Bytes bytes) {
+                    seen.add(new String(bytes.content(), UTF_8));
+                }
+                return request;
+            });
             var compressed = new ByteArrayOutputStream();
             try (var gzip = new GZIPOutputStream(compressed)) {
                 gzip.write("\"Host\"".getBytes(UTF_8));

@@ -102,15 +102,14 @@ class OnceRetriesTest {
 
     private static Application serve(String label, Application node, Routes routes) {
         node.use(BANK);
-        node.filter(
-                (request, next) -> {
-                    REACHED.add(label);
-                    var response = next.handle(request);
-                    if (FAILS_AFTER_COMMIT.getAndSet(false)) {
-                        throw new Fault(503, "node.failed", "The node has failed.");
-                    }
-                    return response;
-                });
+        node.filter((request, next) -> {
+            REACHED.add(label);
+            var response = next.handle(request);
+            if (FAILS_AFTER_COMMIT.getAndSet(false)) {
+                throw new Fault(503, "node.failed", "The node has failed.");
+            }
+            return response;
+        });
         return node.serve(routes).start();
     }
 
@@ -258,15 +257,14 @@ class OnceRetriesTest {
         try (var caller =
                 Application.from(
                         "--payments=" + nodes.getFirst().address(), "--client-timeout=1m")) {
-            caller.callFilter(
-                    (attempt, next) -> {
-                        next.run();
-                        if (nodes.size() == 1) {
-                            nodes.getFirst().close();
-                            nodes.add(serve("old", Application.from(port), earlierVersion()));
-                            throw new Unknown("the response was lost");
-                        }
-                    });
+            caller.callFilter((attempt, next) -> {
+                next.run();
+                if (nodes.size() == 1) {
+                    nodes.getFirst().close();
+                    nodes.add(serve("old", Application.from(port), earlierVersion()));
+                    throw new Unknown("the response was lost");
+                }
+            });
             var client = PaymentsClient.of(caller);
 
             assertThatThrownBy(() -> client.postPayment(new Payment(account, 5)))
@@ -362,20 +360,19 @@ class OnceRetriesTest {
     /** Whether calls succeed whose first node fails, by the nodes that they have reached. */
     private static Map<List<String>, Boolean> failAtEachNode(Payer payer) throws Exception {
         var outcomes = new HashMap<List<String>, Boolean>();
-        eventually(
-                () -> {
-                    var account = newId();
-                    REACHED.clear();
-                    FAILS_AFTER_COMMIT.set(true);
-                    boolean succeeded = payer.succeeds(account);
-                    outcomes.put(List.copyOf(REACHED), succeeded);
-                    assertThat(BANK.writes(account)).isOne();
-                    // Closes the breakers, and lets the next call begin at another node.
-                    for (int i = REACHED.size(); i < 5; i++) {
-                        payer.succeeds("between");
-                    }
-                    return outcomes.size() == 2;
-                });
+        eventually(() -> {
+            var account = newId();
+            REACHED.clear();
+            FAILS_AFTER_COMMIT.set(true);
+            boolean succeeded = payer.succeeds(account);
+            outcomes.put(List.copyOf(REACHED), succeeded);
+            assertThat(BANK.writes(account)).isOne();
+            // Closes the breakers, and lets the next call begin at another node.
+            for (int i = REACHED.size(); i < 5; i++) {
+                payer.succeeds("between");
+            }
+            return outcomes.size() == 2;
+        });
         return outcomes;
     }
 

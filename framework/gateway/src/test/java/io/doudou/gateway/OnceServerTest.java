@@ -72,13 +72,12 @@ class OnceServerTest {
         server.use(BANK);
         server.authenticate(OnceServerTest::login)
                 .tracing(_ -> new CountedSpan())
-                .filter(
-                        (request, next) -> {
-                            if (request.headers().first("X-Refuse").isPresent()) {
-                                throw new Fault(403, "refused", "The filter refuses.");
-                            }
-                            return next.handle(request);
-                        })
+                .filter((request, next) -> {
+                    if (request.headers().first("X-Refuse").isPresent()) {
+                        throw new Fault(403, "refused", "The filter refuses.");
+                    }
+                    return next.handle(request);
+                })
                 .filter(OnceServerTest::handleKey)
                 .serve(PaymentsRoutes.of(BANK).allowing(Access.ANYONE))
                 .start();
@@ -347,9 +346,8 @@ class OnceServerTest {
     void aFilterOfTheGatewayCannotTurnTheKeyOff(String protocol) {
         var prefixes = Map.of("GDD_GATEWAY_PREFIXES", "/=" + server.address() + " all");
         var gateway = Gateway.on(CLUSTER.alone(prefixes));
-        gateway.filter(
-                (request, next) ->
-                        CallScope.current().with(KEY, key).call(() -> next.handle(request)));
+        gateway.filter((request, next) ->
+                CallScope.current().with(KEY, key).call(() -> next.handle(request)));
         var outside = CLUSTER.caller("payments", protocol, gateway.start()).client("payments");
 
         for (int i = 0; i < 2; i++) {

@@ -220,12 +220,11 @@ class PublicPortTest {
         try (var log = new LogLines(GatewayRoutes.class)) {
             var gateway = Gateway.on(cluster.join(Map.of())).start();
 
-            eventually(
-                    () ->
-                            !log.with(
-                                            "GET /docs of papers is not routed: the gateway serves"
-                                                    + " that path itself")
-                                    .isEmpty());
+            eventually(() ->
+                    !log.with(
+                                    "GET /docs of papers is not routed: the gateway serves"
+                                            + " that path itself")
+                            .isEmpty());
             cluster.await(gateway, "/health/ready", 200);
             assertThat(cluster.send("POST", gateway.address() + "/docs").statusCode())
                     .isEqualTo(204);

@@ -45,14 +45,12 @@ class PublicToolsTest {
     void publicToolsAreForwardedAndOthersDoNotExist() throws IOException {
         Files.writeString(folder.resolve("index.html"), "a page");
         var gateway = gateway(Map.of("GDD_GATEWAY_STATIC", folder.toString()));
-        gateway.filter(
-                (request, next) -> {
-                    if (request.path().equals("/api/parts/13")) {
-                        throw new Fault(
-                                409, "part.unlucky", "The gateway's filter refuses this part.");
-                    }
-                    return next.handle(request);
-                });
+        gateway.filter((request, next) -> {
+            if (request.path().equals("/api/parts/13")) {
+                throw new Fault(409, "part.unlucky", "The gateway's filter refuses this part.");
+            }
+            return next.handle(request);
+        });
         var agent = Agent.of(gateway.start());
         service("shop", Map.of("GDD_ROUTE_ROOT_PATH", "/api"));
         await(agent, "shop_getPart");
@@ -103,11 +101,8 @@ class PublicToolsTest {
             service("work-shop", Map.of("GDD_ROUTE_ROOT_PATH", "/first"));
             var part = "{'part':{'id':1,'name':'nut','price':1,'tags':[]}}";
 
-            Eventually.eventually(
-                    () ->
-                            agent.call("work-shop_addPart", part)
-                                    .toString()
-                                    .contains("/first/parts/1"));
+            Eventually.eventually(() ->
+                    agent.call("work-shop_addPart", part).toString().contains("/first/parts/1"));
 
             assertThat(
                             log.with(
@@ -128,14 +123,13 @@ class PublicToolsTest {
                     anonymous.with(
                             "Authorization", "Bearer " + issuer.token("bob", AUDIENCE, "keeper"));
             cluster.join(login)
-                    .filter(
-                            (request, next) ->
-                                    switch (request.path()) {
-                                        case "/parts/204" -> Response.noContent();
-                                        case "/parts/401" ->
-                                                throw new Fault(401, "login.missing", "Refused.");
-                                        default -> next.handle(request);
-                                    })
+                    .filter((request, next) ->
+                            switch (request.path()) {
+                                case "/parts/204" -> Response.noContent();
+                                case "/parts/401" ->
+                                        throw new Fault(401, "login.missing", "Refused.");
+                                default -> next.handle(request);
+                            })
                     .serve(MemoryWorkshop.routes().named("shop"))
                     .start();
             await(keeper, "shop_removePart");

@@ -210,18 +210,17 @@ class StaticFilesTest {
         write("en/about.txt", "about");
         var other =
                 Gateway.on(cluster.alone(Map.of("GDD_GATEWAY_STATIC", "" + folder)))
-                        .filter(
-                                (it, next) ->
-                                        next.handle(
-                                                new Request(
-                                                        it.method(),
-                                                        "/en" + it.path(),
-                                                        "",
-                                                        Map.of(),
-                                                        it.headers(),
-                                                        it.body(),
-                                                        it.remoteAddress(),
-                                                        it.scheme())))
+                        .filter((it, next) ->
+                                next.handle(
+                                        new Request(
+                                                it.method(),
+                                                "/en" + it.path(),
+                                                "",
+                                                Map.of(),
+                                                it.headers(),
+                                                it.body(),
+                                                it.remoteAddress(),
+                                                it.scheme())))
                         .start();
 
         eventually(() -> cluster.get(other, "/about.txt").body().equals("about"));

@@ -58,16 +58,14 @@ class TenantRightsTest {
                                 .filtered(byHost))
                 .serve(
                         routes("all")
-                                .filtered(
-                                        (request, next) ->
-                                                Tenant.ALL.call(() -> next.handle(request))))
+                                .filtered((request, next) ->
+                                        Tenant.ALL.call(() -> next.handle(request))))
                 .serve(
                         routes("granted")
-                                .filtered(
-                                        (request, next) ->
-                                                Caller.current()
-                                                        .withTenant(ACME)
-                                                        .call(() -> next.handle(request))))
+                                .filtered((request, next) ->
+                                        Caller.current()
+                                                .withTenant(ACME)
+                                                .call(() -> next.handle(request))))
                 .serve(routes("plain"))
                 .start();
         gateway = Gateway.on(CLUSTER.join(Map.of())).start();

@@ -91,13 +91,12 @@ class TrustTest {
                                                 Procedures.serverStream(
                                                                 "Shop.Order", TrustTest::done)
                                                         .asPublic()))
-                        .filter(
-                                (request, next) -> {
-                                    request.headers()
-                                            .first("Way-On")
-                                            .ifPresent(way -> call(onward.get(way), "Stock.Look"));
-                                    return next.handle(request);
-                                })
+                        .filter((request, next) -> {
+                            request.headers()
+                                    .first("Way-On")
+                                    .ifPresent(way -> call(onward.get(way), "Stock.Look"));
+                            return next.handle(request);
+                        })
                         .start();
         for (var trusts : List.of(false, true)) {
             var settings =
@@ -112,11 +111,10 @@ class TrustTest {
                             trusts ? "127.0.0.1" : "");
             var gateway =
                     Gateway.on(CLUSTER.alone(settings))
-                            .filter(
-                                    (request, next) ->
-                                            CallScope.current()
-                                                    .with("tenant", "own")
-                                                    .call(() -> next.handle(request)))
+                            .filter((request, next) ->
+                                    CallScope.current()
+                                            .with("tenant", "own")
+                                            .call(() -> next.handle(request)))
                             .start();
             CLUSTER.await(gateway, "/parts/7", 200);
             GATEWAYS.put(trusts, gateway);
@@ -130,10 +128,9 @@ class TrustTest {
                 CallScope.current().metadata()
                         + " "
                         + headers.names().stream()
-                                .filter(
-                                        name ->
-                                                headers.all(name).toString().contains("forged")
-                                                        || name.startsWith("x-forwarded"))
+                                .filter(name ->
+                                        headers.all(name).toString().contains("forged")
+                                                || name.startsWith("x-forwarded"))
                                 .toList());
         return done(request);
     }
@@ -151,14 +148,12 @@ class TrustTest {
 
     static Stream<Object[]> ways() {
         return Stream.of(WayIn.values())
-                .flatMap(
-                        in ->
-                                WAYS_ON.stream()
-                                        .flatMap(
-                                                on ->
-                                                        Stream.of(
-                                                                new Object[] {in, on, false},
-                                                                new Object[] {in, on, true})));
+                .flatMap(in ->
+                        WAYS_ON.stream()
+                                .flatMap(on ->
+                                        Stream.of(
+                                                new Object[] {in, on, false},
+                                                new Object[] {in, on, true})));
     }
 
     @ParameterizedTest(name = "in by {0}, on by {1}, from a trusted proxy: {2}")
@@ -182,11 +177,10 @@ class TrustTest {
 
     private static void order(String scheme, Application gateway, Map<String, String> headers) {
         try (var caller = CLUSTER.caller("shop", scheme, gateway)) {
-            caller.callFilter(
-                    (attempt, next) -> {
-                        headers.forEach(attempt::header);
-                        next.run();
-                    });
+            caller.callFilter((attempt, next) -> {
+                headers.forEach(attempt::header);
+                next.run();
+            });
             call(caller.client("shop"), "Shop.Order");
         }
     }

@@ -299,12 +299,11 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.Joi
 
     /** A task that runs only if the same membership is still in use. */
     private void task(Membership owner, Runnable task) {
-        loop.execute(
-                () -> {
-                    if (membership == owner) {
-                        task.run();
-                    }
-                });
+        loop.execute(() -> {
+            if (membership == owner) {
+                task.run();
+            }
+        });
     }
 
     @Override

@@ -140,13 +140,12 @@ final class Reconnector {
     private List<Address> restarting(long nowNanos) {
         var hasSeed = seeds.isEmpty() || seeds.stream().anyMatch(this::isPresent);
         var candidates = new ArrayList<Address>();
-        absent.forEach(
-                (address, former) -> {
-                    var isRecent = nowNanos - former.sinceNanos < RESTART_NANOS;
-                    if (isRecent && (!hasSeed || seeds.contains(address))) {
-                        candidates.add(address);
-                    }
-                });
+        absent.forEach((address, former) -> {
+            var isRecent = nowNanos - former.sinceNanos < RESTART_NANOS;
+            if (isRecent && (!hasSeed || seeds.contains(address))) {
+                candidates.add(address);
+            }
+        });
         return candidates;
     }
 
@@ -191,12 +190,11 @@ final class Reconnector {
                 candidates.add(seed);
             }
         }
-        absent.forEach(
-                (address, former) -> {
-                    if (former.nextNanos <= nowNanos && !candidates.contains(address)) {
-                        candidates.add(address);
-                    }
-                });
+        absent.forEach((address, former) -> {
+            if (former.nextNanos <= nowNanos && !candidates.contains(address)) {
+                candidates.add(address);
+            }
+        });
         return candidates;
     }
 

@@ -90,15 +90,14 @@ final class Resolver {
             cache.clear();
         }
         pending.put(name, new ArrayList<>(List.of(callback)));
-        Thread.startVirtualThread(
-                () -> {
-                    var addresses = names.addresses(name);
-                    try {
-                        loop.execute(() -> onResolved(name, addresses));
-                    } catch (RejectedExecutionException closed) {
-                        // The loop has ended.
-                    }
-                });
+        Thread.startVirtualThread(() -> {
+            var addresses = names.addresses(name);
+            try {
+                loop.execute(() -> onResolved(name, addresses));
+            } catch (RejectedExecutionException closed) {
+                // The loop has ended.
+            }
+        });
     }
 
     private void onResolved(String name, List<InetAddress> addresses) {

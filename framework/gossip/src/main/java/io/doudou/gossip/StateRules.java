@@ -237,14 +237,13 @@ final class StateRules {
      * Extends all suspicions after this process was suspended and could not receive refutations.
      */
     void extendSuspicions(long nanos) {
-        parts.table.forEach(
-                entry -> {
-                    var suspicion = entry.suspicion();
-                    if (suspicion != null) {
-                        suspicion.shift(nanos);
-                        parts.timers.set(suspicion.timer(), suspicion.endNanos());
-                    }
-                });
+        parts.table.forEach(entry -> {
+            var suspicion = entry.suspicion();
+            if (suspicion != null) {
+                suspicion.shift(nanos);
+                parts.timers.set(suspicion.timer(), suspicion.endNanos());
+            }
+        });
     }
 
     boolean isLeaving() {

@@ -72,11 +72,10 @@ class ClusterTest {
     void aListenerMayBlockAndCallTheCluster() throws Exception {
         var first = start(named("first"));
         var received = new LinkedBlockingQueue<String>();
-        first.watch(
-                event -> {
-                    first.ping(event.member().name());
-                    received.add(event.member().name() + first.members().size());
-                });
+        first.watch(event -> {
+            first.ping(event.member().name());
+            received.add(event.member().name() + first.members().size());
+        });
         assertThat(received.poll(SOON.toSeconds(), TimeUnit.SECONDS)).isEqualTo("first1");
 
         start(seeded("second", first));

@@ -47,11 +47,10 @@ class TimersTest {
     void aTimerMaySetItselfAgain() {
         var self = new Timer[1];
         self[0] =
-                new Timer(
-                        now -> {
-                            happened.add(now);
-                            timers.set(self[0], self[0].atNanos() + 10);
-                        });
+                new Timer(now -> {
+                    happened.add(now);
+                    timers.set(self[0], self[0].atNanos() + 10);
+                });
         timers.set(self[0], 5);
 
         timers.run(30);

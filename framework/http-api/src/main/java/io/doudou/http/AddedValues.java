@@ -94,12 +94,11 @@ final class AddedValues {
     /** The items of a stream may set all. */
     private List<NeededValue> setIn(Outgoing request, List<Multipart.Part> form, Json json) {
         return all.stream()
-                .filter(
-                        each ->
-                                request.content() instanceof ItemBody
-                                        || isSetInHead(each, request)
-                                        || form.stream().anyMatch(each::isSetIn)
-                                        || each.isSetIn(json))
+                .filter(each ->
+                        request.content() instanceof ItemBody
+                                || isSetInHead(each, request)
+                                || form.stream().anyMatch(each::isSetIn)
+                                || each.isSetIn(json))
                 .map(Added::needed)
                 .toList();
     }

@@ -44,16 +44,15 @@ public final class Arguments {
      * decoding; an invalid message causes a fault at first access.
      */
     public static Arguments in(Body.Bytes message) {
-        return new Arguments(
-                () -> {
-                    try {
-                        return Decoding.isSmall(message.length())
-                                ? read(message.content())
-                                : Decoding.charged(() -> read(message.content()));
-                    } catch (Malformed | IllegalArgumentException broken) {
-                        throw new Fault(400, "body.malformed", String.valueOf(broken.getMessage()));
-                    }
-                });
+        return new Arguments(() -> {
+            try {
+                return Decoding.isSmall(message.length())
+                        ? read(message.content())
+                        : Decoding.charged(() -> read(message.content()));
+            } catch (Malformed | IllegalArgumentException broken) {
+                throw new Fault(400, "body.malformed", String.valueOf(broken.getMessage()));
+            }
+        });
     }
 
     private static Map<String, byte[]> read(byte[] json) {

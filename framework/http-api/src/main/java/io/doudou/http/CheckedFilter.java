@@ -182,12 +182,11 @@ public final class CheckedFilter implements Filter {
     private static String encoded(String query) {
         var text = new StringBuilder();
         query.codePoints()
-                .forEach(
-                        c ->
-                                text.append(
-                                        c > ' ' && c <= '~' && c != '#'
-                                                ? Character.toString(c)
-                                                : Percent.encode(Character.toString(c))));
+                .forEach(c ->
+                        text.append(
+                                c > ' ' && c <= '~' && c != '#'
+                                        ? Character.toString(c)
+                                        : Percent.encode(Character.toString(c))));
         return text.toString();
     }
 
@@ -256,10 +255,9 @@ public final class CheckedFilter implements Filter {
         var headers = FieldList.of(after.headers()).copy();
         var names = new TreeSet<>(headers.names());
         names.addAll(FieldList.of(before.headers()).names());
-        names.removeIf(
-                name ->
-                        name.equalsIgnoreCase(CHANGED)
-                                || headers.all(name).equals(before.headers().all(name)));
+        names.removeIf(name ->
+                name.equalsIgnoreCase(CHANGED)
+                        || headers.all(name).equals(before.headers().all(name)));
         names.addAll(changed(before));
         if (!names.isEmpty()) {
             headers.set(CHANGED, String.join(",", names));

@@ -28,9 +28,8 @@ record EncodingNegotiation(Procedure procedure, Supplier<ServiceShapes> shapes) 
         boolean isJson = route.produces().filter(MediaType.JSON::equals).isPresent();
         return route.procedure()
                 .filter(procedure -> isJson && !route.isStreaming())
-                .map(
-                        procedure ->
-                                new EncodingNegotiation(procedure, shapes).around(route.handler()))
+                .map(procedure ->
+                        new EncodingNegotiation(procedure, shapes).around(route.handler()))
                 .map(route::with)
                 .orElse(route);
     }

@@ -732,10 +732,8 @@ public final class Input {
             var parts =
                     texts.stream()
                             .filter(text -> !text.isEmpty())
-                            .flatMap(
-                                    text ->
-                                            Pattern.compile(separator, Pattern.LITERAL)
-                                                    .splitAsStream(text))
+                            .flatMap(text ->
+                                    Pattern.compile(separator, Pattern.LITERAL).splitAsStream(text))
                             .toList();
             return new Values(name, parts, problems);
         }

@@ -34,17 +34,12 @@ final class KnownValues {
 
     Route addTo(Route route) {
         var handler = route.handler();
-        return route.with(
-                request -> {
-                    var needs = request.headers().first(NeededValue.HEADER);
-                    var lacking =
-                            needs.isEmpty()
-                                    ? Optional.<NeededValue>empty()
-                                    : lacking(route, needs.get());
-                    return lacking.isEmpty()
-                            ? handler.handle(request)
-                            : refusal(route, lacking.get());
-                });
+        return route.with(request -> {
+            var needs = request.headers().first(NeededValue.HEADER);
+            var lacking =
+                    needs.isEmpty() ? Optional.<NeededValue>empty() : lacking(route, needs.get());
+            return lacking.isEmpty() ? handler.handle(request) : refusal(route, lacking.get());
+        });
     }
 
     /** Routes without a contract were not generated, and nothing is known of them. */
@@ -76,11 +71,10 @@ final class KnownValues {
                             : Contract.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
             for (var section : contract.sections()) {
                 section.operations()
-                        .forEach(
-                                each ->
-                                        known.put(
-                                                each.get(Attribute.ROUTE),
-                                                RequestValues.of(section, each)));
+                        .forEach(each ->
+                                known.put(
+                                        each.get(Attribute.ROUTE),
+                                        RequestValues.of(section, each)));
             }
         }
         return known;

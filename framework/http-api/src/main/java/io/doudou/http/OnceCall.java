@@ -60,11 +60,8 @@ public final class OnceCall {
 
     /** As above, with a runner for each route. */
     public static Routes runByEach(Function<Route, Runner> runners, Routes routes) {
-        return routes.withEach(
-                route ->
-                        route.isOnce()
-                                ? route.with(runBy(runners.apply(route), route.handler()))
-                                : route);
+        return routes.withEach(route ->
+                route.isOnce() ? route.with(runBy(runners.apply(route), route.handler())) : route);
     }
 
     private static Handler runBy(Runner runner, Handler handler) {
@@ -93,11 +90,10 @@ public final class OnceCall {
     }
 
     private OnceCall add(String name, Consumer<JsonWriter> value) {
-        arguments.add(
-                out -> {
-                    out.name(name);
-                    value.accept(out);
-                });
+        arguments.add(out -> {
+            out.name(name);
+            value.accept(out);
+        });
         return this;
     }
 

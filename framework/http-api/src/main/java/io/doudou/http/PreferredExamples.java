@@ -112,14 +112,13 @@ record PreferredExamples(Json responses) implements Filter {
         for (var status : code.map(each -> List.of(key(each))).orElseGet(this::statuses)) {
             for (var media : responses.at(status).at("content").members().entrySet()) {
                 values(media.getValue())
-                        .forEach(
-                                each ->
-                                        all.add(
-                                                new Example(
-                                                        status,
-                                                        media.getKey(),
-                                                        each.getKey(),
-                                                        each.getValue())));
+                        .forEach(each ->
+                                all.add(
+                                        new Example(
+                                                status,
+                                                media.getKey(),
+                                                each.getKey(),
+                                                each.getValue())));
             }
         }
         all.removeIf(each -> !each.type().endsWith("json") && !(each.value() instanceof Json.Text));

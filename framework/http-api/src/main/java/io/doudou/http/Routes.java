@@ -92,14 +92,13 @@ public final class Routes {
     public Routes filtered(Filter filter) {
         // Routes have no settings, so the defaults are those of the process.
         boolean keepsRoutes = StricterRule.FILTERS_KEEP_ROUTE.binds(Settings.none());
-        return withEach(
-                route -> {
-                    var checked =
-                            keepsRoutes
-                                    ? CheckedFilter.of(filter, route)
-                                    : CheckedFilter.lenient(filter, route);
-                    return route.with(TenantCheck.around(checked, route.handler()));
-                });
+        return withEach(route -> {
+            var checked =
+                    keepsRoutes
+                            ? CheckedFilter.of(filter, route)
+                            : CheckedFilter.lenient(filter, route);
+            return route.with(TenantCheck.around(checked, route.handler()));
+        });
     }
 
     /**

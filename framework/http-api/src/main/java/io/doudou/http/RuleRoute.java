@@ -55,12 +55,11 @@ final class RuleRoute implements Filter {
     static Route of(Route own, String rule, Supplier<ServiceShapes> shapes) {
         var procedure =
                 own.procedure()
-                        .orElseThrow(
-                                () ->
-                                        new IllegalArgumentException(
-                                                "no RPC protocol can call "
-                                                        + own.name()
-                                                        + ": remove its @HttpRules"))
+                        .orElseThrow(() ->
+                                new IllegalArgumentException(
+                                        "no RPC protocol can call "
+                                                + own.name()
+                                                + ": remove its @HttpRules"))
                         .name();
         var parsed =
                 new RuleRoute(
@@ -132,13 +131,11 @@ final class RuleRoute implements Filter {
     /** Among several segments a slash stays escaped, so that the value still fits its pattern. */
     private static String value(List<String> segments, Request request) {
         return segments.stream()
-                .map(
-                        each ->
-                                each.startsWith("{")
-                                        ? request.pathVariables()
-                                                .getOrDefault(
-                                                        each.substring(1, each.length() - 1), "")
-                                        : each)
+                .map(each ->
+                        each.startsWith("{")
+                                ? request.pathVariables()
+                                        .getOrDefault(each.substring(1, each.length() - 1), "")
+                                : each)
                 .map(each -> segments.size() == 1 ? each : each.replace("/", "%2F"))
                 .collect(Collectors.joining("/"));
     }

@@ -75,15 +75,14 @@ final class Translation implements Filter {
     /** Interpolates the attributes of the constraint into a message. */
     private static String interpolate(String text, String members) {
         return MEMBER.matcher(text)
-                .replaceAll(
-                        name -> {
-                            for (var member : members.split(";")) {
-                                if (member.startsWith(name.group(1) + "=")) {
-                                    var value = member.substring(name.group(1).length() + 1);
-                                    return Matcher.quoteReplacement(value);
-                                }
-                            }
-                            return Matcher.quoteReplacement(name.group());
-                        });
+                .replaceAll(name -> {
+                    for (var member : members.split(";")) {
+                        if (member.startsWith(name.group(1) + "=")) {
+                            var value = member.substring(name.group(1).length() + 1);
+                            return Matcher.quoteReplacement(value);
+                        }
+                    }
+                    return Matcher.quoteReplacement(name.group());
+                });
     }
 }

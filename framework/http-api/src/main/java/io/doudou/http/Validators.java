@@ -33,10 +33,9 @@ public final class Validators {
     /** Whether a text is a number with at most so many digits before and after the point. */
     public static boolean hasDigits(String text, int integer, int fraction) {
         return number(text)
-                .filter(
-                        each ->
-                                (long) each.precision() - each.scale() <= integer
-                                        && each.scale() <= fraction)
+                .filter(each ->
+                        (long) each.precision() - each.scale() <= integer
+                                && each.scale() <= fraction)
                 .isPresent();
     }
 

@@ -28,11 +28,10 @@ class RemoteServicesTest {
         try (var a = RawNode.responding(RawNode.ok("\"a\""), received::add);
                 var b = RawNode.responding(RawNode.ok("\"b\""));
                 var services = RemoteServices.at(a.address() + "," + b.address())) {
-            services.filter(
-                    (attempt, next) -> {
-                        attempt.header("Authorization", "Bearer key");
-                        next.run();
-                    });
+            services.filter((attempt, next) -> {
+                attempt.header("Authorization", "Bearer key");
+                next.run();
+            });
             assertThat(List.of(name(services), name(services))).containsOnly("a", "b");
             assertThat(received.getFirst().header("Authorization")).isEqualTo("Bearer key");
         }

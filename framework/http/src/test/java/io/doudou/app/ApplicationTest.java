@@ -308,11 +308,8 @@ class ApplicationTest {
         var client = CALLERS.get(Place.CARRIED).client("echo");
         var start = "no node of echo is known, but its interface is served as echosvc at [";
 
-        eventually(
-                () ->
-                        catchThrowable(() -> client.none(getEcho("x")))
-                                .getMessage()
-                                .startsWith(start));
+        eventually(() ->
+                catchThrowable(() -> client.none(getEcho("x"))).getMessage().startsWith(start));
         assertThatThrownBy(() -> client.none(call("GetOther", "/other")))
                 .hasMessageContaining("start one");
     }
@@ -390,12 +387,11 @@ class ApplicationTest {
 
     /** A node that counts a request, sends these bytes, and closes the connection. */
     private static RawNode respondingOnce(String bytes, AtomicInteger requests) throws IOException {
-        return new RawNode(
-                connection -> {
-                    connection.request();
-                    requests.incrementAndGet();
-                    connection.send(bytes);
-                });
+        return new RawNode(connection -> {
+            connection.request();
+            requests.incrementAndGet();
+            connection.send(bytes);
+        });
     }
 
     @Test
@@ -420,12 +416,11 @@ class ApplicationTest {
                                 next.run();
                                 events.add("outer " + attempt.status());
                             })
-                    .callFilter(
-                            (attempt, next) -> {
-                                events.add("inner " + attempt.node().address().equals(gone));
-                                attempt.header("X-Request-ID", "from-filter");
-                                next.run();
-                            });
+                    .callFilter((attempt, next) -> {
+                        events.add("inner " + attempt.node().address().equals(gone));
+                        attempt.header("X-Request-ID", "from-filter");
+                        next.run();
+                    });
             var call = call("GetScope", "/scope");
             assertThat(caller.client("echosvc").json(call, TEXT)).startsWith("from-filter ");
         }

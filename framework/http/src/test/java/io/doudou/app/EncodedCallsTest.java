@@ -435,12 +435,11 @@ class EncodedCallsTest {
         JsonCodec<Object> any = JsonCodec.of(JsonReader::any, JsonWriter::any);
         var listing = Procedures.call("Greeter.List", SHAPES).body("to", INT, 4);
         try (var node =
-                        new RawNode(
-                                line -> {
-                                    line.request();
-                                    line.send("HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\n");
-                                    line.send(list);
-                                });
+                        new RawNode(line -> {
+                            line.request();
+                            line.send("HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\n");
+                            line.send(list);
+                        });
                 var caller = caller(node.address(), "msgpack")) {
             assertThat((List<?>) caller.client("greeter").json(listing, any)).hasSize(4);
         }

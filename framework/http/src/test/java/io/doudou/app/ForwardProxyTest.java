@@ -216,15 +216,14 @@ class ForwardProxyTest {
 
     /** A proxy for which every name leads to one port of this machine. */
     private RawNode tunnelling(int port) throws IOException {
-        return new RawNode(
-                connection -> {
-                    received.add(connection.request());
-                    try (var target = new Socket("127.0.0.1", port)) {
-                        connection.send("HTTP/1.1 200 Connection established\r\n\r\n");
-                        Thread.ofVirtual().start(() -> pass(connection, target));
-                        connection.in().transferTo(target.getOutputStream());
-                    }
-                });
+        return new RawNode(connection -> {
+            received.add(connection.request());
+            try (var target = new Socket("127.0.0.1", port)) {
+                connection.send("HTTP/1.1 200 Connection established\r\n\r\n");
+                Thread.ofVirtual().start(() -> pass(connection, target));
+                connection.in().transferTo(target.getOutputStream());
+            }
+        });
     }
 
     private static void pass(RawNode.RawConnection connection, Socket target) {

@@ -171,24 +171,19 @@ class RunToEndTest {
                 Via.THIS_PROCESS,
                 Map.of("GDD_HTTP_REQUEST_TIMEOUT", "200ms"),
                 _ -> {
-                    eventually(
-                            () ->
-                                    CallScope.current()
-                                            .remaining(Ticker.system())
-                                            .orElseThrow()
-                                            .isZero());
+                    eventually(() ->
+                            CallScope.current().remaining(Ticker.system()).orElseThrow().isZero());
                     app.client("till").none(Call.of("Ping", "GET", "/ping"));
                     return Response.noContent();
                 });
         try (var log = new LogLines("io.doudou.http.dispatch")) {
-            eventually(
-                    () ->
-                            call(client) != null
-                                    && !log.with(
-                                                    path
-                                                            + ") is interrupted, because"
-                                                            + " GDD_HTTP_REQUEST_TIMEOUT")
-                                            .isEmpty());
+            eventually(() ->
+                    call(client) != null
+                            && !log.with(
+                                            path
+                                                    + ") is interrupted, because"
+                                                    + " GDD_HTTP_REQUEST_TIMEOUT")
+                                    .isEmpty());
         }
     }
 
@@ -350,11 +345,10 @@ class RunToEndTest {
     }
 
     private Throwable call(ServiceClient through) {
-        return catchThrowable(
-                () ->
-                        through.none(
-                                Call.of("Work", verb, path)
-                                        .procedure("Till.Work", Passing.BODY, () -> SHAPES)));
+        return catchThrowable(() ->
+                through.none(
+                        Call.of("Work", verb, path)
+                                .procedure("Till.Work", Passing.BODY, () -> SHAPES)));
     }
 
     private void hangUp() throws InterruptedException {

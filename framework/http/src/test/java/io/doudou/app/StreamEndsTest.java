@@ -147,13 +147,12 @@ class StreamEndsTest {
 
     private Response flood(Request request) {
         Source<String> endless =
-                Source.from(
-                        sink -> {
-                            while (true) {
-                                sink.put(LARGE);
-                                produced.addAndGet(LARGE.length());
-                            }
-                        });
+                Source.from(sink -> {
+                    while (true) {
+                        sink.put(LARGE);
+                        produced.addAndGet(LARGE.length());
+                    }
+                });
         return Response.items(request, TEXT, new CloseReporting<>(endless, closed::countDown));
     }
 
@@ -302,12 +301,11 @@ class StreamEndsTest {
     private void awaitStalled() {
         var before = new AtomicLong(-1);
         var quietPolls = new AtomicInteger();
-        eventually(
-                () -> {
-                    var now = produced.get();
-                    var isQuiet = before.getAndSet(now) == now;
-                    return quietPolls.updateAndGet(count -> isQuiet ? count + 1 : 0) == QUIET_POLLS;
-                });
+        eventually(() -> {
+            var now = produced.get();
+            var isQuiet = before.getAndSet(now) == now;
+            return quietPolls.updateAndGet(count -> isQuiet ? count + 1 : 0) == QUIET_POLLS;
+        });
     }
 
     // The server stops.
@@ -351,11 +349,10 @@ class StreamEndsTest {
     @Test
     void aBrowserThatLeavesIsNotLoggedAsAFailure() throws Exception {
         Source<String> quiet =
-                Source.from(
-                        sink -> {
-                            sink.put("hello");
-                            sink.put(words.take());
-                        });
+                Source.from(sink -> {
+                    sink.put("hello");
+                    sink.put(words.take());
+                });
         Handler live =
                 request ->
                         Response.items(

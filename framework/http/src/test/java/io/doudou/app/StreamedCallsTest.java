@@ -143,18 +143,16 @@ class StreamedCallsTest {
             throw new Fault(404, "nothing.below", "There is nothing below zero.");
         }
         Source<Integer> numbers =
-                Source.from(
-                        sink -> {
-                            for (int i = 1; i <= to; i++) {
-                                sink.put(i);
-                            }
-                            if (failing != null) {
-                                throw failing.equals("fault")
-                                        ? new Fault(409, "too.many", "No more.")
-                                                .with("last", "" + to)
-                                        : new IllegalStateException("an internal secret");
-                            }
-                        });
+                Source.from(sink -> {
+                    for (int i = 1; i <= to; i++) {
+                        sink.put(i);
+                    }
+                    if (failing != null) {
+                        throw failing.equals("fault")
+                                ? new Fault(409, "too.many", "No more.").with("last", "" + to)
+                                : new IllegalStateException("an internal secret");
+                    }
+                });
         return Response.items(request, INT, numbers);
     }
 
@@ -291,11 +289,10 @@ class StreamedCallsTest {
     @EnumSource
     void aFailedSenderGetsNoResponse(Place place) {
         Source<Integer> numbers =
-                Source.from(
-                        sink -> {
-                            sink.put(1);
-                            throw new Fault(418, "teapot", "No number.");
-                        });
+                Source.from(sink -> {
+                    sink.put(1);
+                    throw new Fault(418, "teapot", "No number.");
+                });
         assertThatThrownBy(() -> client(place).json(sum(numbers), INT))
                 .isInstanceOf(ServiceException.class);
     }
@@ -304,11 +301,10 @@ class StreamedCallsTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "HERE")
     void aFailedSenderIsNotReportedAsANodeFailure(Place place) {
         Source<Integer> numbers =
-                Source.from(
-                        sink -> {
-                            sink.put(1);
-                            throw new IllegalStateException("out of numbers");
-                        });
+                Source.from(sink -> {
+                    sink.put(1);
+                    throw new IllegalStateException("out of numbers");
+                });
         assertThatThrownBy(() -> client(place).json(sum(numbers), INT))
                 .isInstanceOf(Cancelled.class)
                 .hasMessageContaining("the source of the values to send threw an exception")

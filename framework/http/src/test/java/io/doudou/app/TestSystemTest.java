@@ -63,12 +63,11 @@ class TestSystemTest {
             shop.start(app -> assertThat(app.broker()).isSameAs(shop.broker()));
             var toTest =
                     Messaging.receivedSet(shop.broker(), "bills", SubscriptionOptions.defaults());
-            shop.start(
-                    app ->
-                            app.subscribe(
-                                    "orders",
-                                    order -> app.broker().publish("bills", order.message()),
-                                    SubscriptionOptions.defaults()));
+            shop.start(app ->
+                    app.subscribe(
+                            "orders",
+                            order -> app.broker().publish("bills", order.message()),
+                            SubscriptionOptions.defaults()));
             shop.broker().publish("orders", Message.of("tea"));
 
             Eventually.eventually(() -> toTest.contains("tea"));
@@ -168,13 +167,12 @@ class TestSystemTest {
         var start = Instant.parse("2020-02-29T12:00:00Z");
         var times = new CopyOnWriteArrayList<Instant>();
         try (var shop = TestSystem.of().stopClock().setClock(start)) {
-            shop.start(
-                    app ->
-                            app.job(
-                                    Job.of(
-                                            "note",
-                                            Schedule.every(Duration.ofHours(1)),
-                                            () -> times.add(app.clock().instant()))));
+            shop.start(app ->
+                    app.job(
+                            Job.of(
+                                    "note",
+                                    Schedule.every(Duration.ofHours(1)),
+                                    () -> times.add(app.clock().instant()))));
             shop.setClock(start.plusSeconds(7_200));
 
             assertThat(times).containsExactly(start.plusSeconds(3_600), start.plusSeconds(7_200));
@@ -187,10 +185,9 @@ class TestSystemTest {
         var steps = new ArrayList<String>();
         var app = Application.onFreePort(Settings.none()).serve(routes("menu", () -> "tea"));
         app.afterStart(() -> steps.add(get(app, "menu")))
-                .afterStart(
-                        () -> {
-                            throw new IllegalStateException("no milk");
-                        })
+                .afterStart(() -> {
+                    throw new IllegalStateException("no milk");
+                })
                 .beforeStop(() -> steps.add("stop"));
 
         assertThatThrownBy(app::start).hasMessage("no milk");

@@ -128,10 +128,8 @@ public final class Jobs {
         var name = own.map(service -> service.name() + "/").orElse("") + job.name();
         var lease =
                 leases.filter(_ -> job.isOnOneNode())
-                        .map(
-                                store ->
-                                        new JobLease(
-                                                store, name, job.schedule(), job.clock(), random));
+                        .map(store ->
+                                new JobLease(store, name, job.schedule(), job.clock(), random));
         var election =
                 own.filter(_ -> job.isOnOneNode() && lease.isEmpty())
                         .map(service -> new JobElection(registry, service));

@@ -20,12 +20,11 @@ final class LevelCopies {
         var levels = new HashMap<String, Level>();
         configuration
                 .getLoggers()
-                .forEach(
-                        (name, logger) -> {
-                            if (logger.getExplicitLevel() != null) {
-                                levels.put(name, Levels.of(logger.getExplicitLevel()));
-                            }
-                        });
+                .forEach((name, logger) -> {
+                    if (logger.getExplicitLevel() != null) {
+                        levels.put(name, Levels.of(logger.getExplicitLevel()));
+                    }
+                });
         levels.putIfAbsent("", Levels.of(configuration.getRootLogger().getLevel()));
         levels.keySet().forEach(name -> loggers.computeIfAbsent(name, Logger::getLogger));
         // Null where a level was removed, so that the logger inherits its parent's.

@@ -85,11 +85,10 @@ record Log4j(LoggerContext context) {
         var levels = new LevelCopies();
         levels.copy(context.getConfiguration());
         // Log4j reports both new configurations and changed levels to this listener.
-        context.addPropertyChangeListener(
-                change -> {
-                    levels.copy(context.getConfiguration());
-                    recordSteps();
-                });
+        context.addPropertyChangeListener(change -> {
+            levels.copy(context.getConfiguration());
+            recordSteps();
+        });
         recordSteps();
     }
 

@@ -28,11 +28,10 @@ class StepAppenderTest {
 
         logger.error("outside");
         step.in(CallScope.NONE)
-                .call(
-                        () -> {
-                            logger.error("sold {}", 7);
-                            return step;
-                        });
+                .call(() -> {
+                    logger.error("sold {}", 7);
+                    return step;
+                });
 
         assertThat(step.list()).containsExactly("1000 com.shop.Orders sold 7");
     }

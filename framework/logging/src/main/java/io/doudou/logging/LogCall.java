@@ -45,11 +45,10 @@ public record LogCall(
         }
         traceParent
                 .flatMap(TraceParent::parse)
-                .ifPresent(
-                        parent -> {
-                            fields.put("traceId", parent.traceId());
-                            fields.put("spanId", parent.spanId());
-                        });
+                .ifPresent(parent -> {
+                    fields.put("traceId", parent.traceId());
+                    fields.put("spanId", parent.spanId());
+                });
         if (!caller.isEmpty()) {
             fields.put("caller", caller);
         }

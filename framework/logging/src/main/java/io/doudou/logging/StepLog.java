@@ -68,11 +68,10 @@ public final class StepLog extends Handler {
     public static void unrecorded(Runnable write) {
         new RecordedStep.Received("")
                 .in(CallScope.current())
-                .call(
-                        () -> {
-                            write.run();
-                            return write;
-                        });
+                .call(() -> {
+                    write.run();
+                    return write;
+                });
     }
 
     private static Optional<StepLog> installed() {

@@ -73,11 +73,10 @@ class LogWriterTest {
     void aLineHasTimeLevelLoggerRequestIdAndMessage() {
         var writer = writer();
         var scope = CallScope.named("id-7");
-        scope.call(
-                () -> {
-                    writer.publish(event(Level.INFO, "it's user {0} on port {1}", "ann", 6060));
-                    return null;
-                });
+        scope.call(() -> {
+            writer.publish(event(Level.INFO, "it's user {0} on port {1}", "ann", 6060));
+            return null;
+        });
         write(writer, event(Level.WARNING, "outside of {calls} {5}"));
         assertThat(written())
                 .isEqualTo(

@@ -218,14 +218,13 @@ final class EventsPage {
         var queue = chosen(Input.of(request)).getFirst().name();
         var change =
                 lastChange(queue)
-                        .orElseThrow(
-                                () ->
-                                        new Fault(
-                                                404,
-                                                "events.no-change",
-                                                "This node is not changing the dead letters of this"
-                                                        + " queue; ask one node, not a load"
-                                                        + " balancer."));
+                        .orElseThrow(() ->
+                                new Fault(
+                                        404,
+                                        "events.no-change",
+                                        "This node is not changing the dead letters of this"
+                                                + " queue; ask one node, not a load"
+                                                + " balancer."));
         return JsonResponse.of(200, change.progress(PROGRESS_WAIT));
     }
 

@@ -95,14 +95,11 @@ final class JvmMeters {
                                 "The most platform threads so far.",
                                 threads.getPeakThreadCount())),
                 Stream.of(Thread.State.values())
-                        .map(
-                                it ->
-                                        byState.labelled(
-                                                "state",
-                                                it.name()
-                                                        .toLowerCase(Locale.ROOT)
-                                                        .replace('_', '-'),
-                                                Collections.frequency(states, it))));
+                        .map(it ->
+                                byState.labelled(
+                                        "state",
+                                        it.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                                        Collections.frequency(states, it))));
     }
 
     private static Stream<Metric> classes() {
@@ -123,33 +120,26 @@ final class JvmMeters {
         var capacity = gauge("jvm_buffer_total_capacity_bytes", "The capacity of buffers.", 0);
         var count = gauge("jvm_buffer_count_buffers", "The number of buffers.", 0);
         return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-                .flatMap(
-                        it ->
-                                Stream.of(
-                                        used.labelled(
-                                                "id", it.getName(), (double) it.getMemoryUsed()),
-                                        capacity.labelled(
-                                                "id", it.getName(), (double) it.getTotalCapacity()),
-                                        count.labelled(
-                                                "id", it.getName(), (double) it.getCount())));
+                .flatMap(it ->
+                        Stream.of(
+                                used.labelled("id", it.getName(), (double) it.getMemoryUsed()),
+                                capacity.labelled(
+                                        "id", it.getName(), (double) it.getTotalCapacity()),
+                                count.labelled("id", it.getName(), (double) it.getCount())));
     }
 
     private static Stream<Metric> collections() {
         var help = "Pauses for garbage collection.";
         return ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .filter(it -> !it.getName().endsWith("Cycles"))
-                .flatMap(
-                        it ->
-                                Stream.of(
-                                        Metric.counter("jvm_gc_pause_seconds_sum", help, 0)
-                                                .labelled(
-                                                        "gc",
-                                                        it.getName(),
-                                                        it.getCollectionTime() / 1e3),
-                                        Metric.counter("jvm_gc_pause_seconds_count", help, 0)
-                                                .labelled(
-                                                        "gc",
-                                                        it.getName(),
-                                                        (double) it.getCollectionCount())));
+                .flatMap(it ->
+                        Stream.of(
+                                Metric.counter("jvm_gc_pause_seconds_sum", help, 0)
+                                        .labelled("gc", it.getName(), it.getCollectionTime() / 1e3),
+                                Metric.counter("jvm_gc_pause_seconds_count", help, 0)
+                                        .labelled(
+                                                "gc",
+                                                it.getName(),
+                                                (double) it.getCollectionCount())));
     }
 }

@@ -164,10 +164,8 @@ public final class Management implements Surface, NodeRecorder.Source {
     private static boolean isTaken(Route route, Mounted application) {
         return application.services().stream()
                 .flatMap(service -> service.list().stream())
-                .anyMatch(
-                        own ->
-                                own.path().equals(route.path())
-                                        && own.method().equals(route.method()));
+                .anyMatch(own ->
+                        own.path().equals(route.path()) && own.method().equals(route.method()));
     }
 
     /** Without a fixed media type, because each page and file sets its own. */

@@ -25,10 +25,8 @@ record MeasuredRoutes(RequestMetrics metrics, String root, List<Route> pages)
     public Filter apply(Route route) {
         var isPage =
                 pages.stream()
-                        .anyMatch(
-                                it ->
-                                        it.path().equals(route.path())
-                                                && it.name().equals(route.name()));
+                        .anyMatch(it ->
+                                it.path().equals(route.path()) && it.name().equals(route.name()));
         if (isPage
                 ? route.path().contains("/health")
                 : route.path().matches("/[\\w.]+\\.Health/(Check|Watch)")) {

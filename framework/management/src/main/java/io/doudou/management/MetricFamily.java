@@ -57,11 +57,8 @@ record MetricFamily(String name, List<String> lines) {
     MetricFamily prefixed(String prefix) {
         var renamed =
                 lines.stream()
-                        .map(
-                                line ->
-                                        new StringBuilder(line)
-                                                .insert(nameStart(line), prefix)
-                                                .toString());
+                        .map(line ->
+                                new StringBuilder(line).insert(nameStart(line), prefix).toString());
         return new MetricFamily(prefix + name, renamed.toList());
     }
 

@@ -83,11 +83,7 @@ record NamedQueue(
     DeadLetters deadLetters() {
         return subscription
                 .deadLetters()
-                .orElseThrow(
-                        () ->
-                                new Fault(
-                                        409,
-                                        "events.not-kept",
-                                        "This broker keeps no dead letters."));
+                .orElseThrow(() ->
+                        new Fault(409, "events.not-kept", "This broker keeps no dead letters."));
     }
 }

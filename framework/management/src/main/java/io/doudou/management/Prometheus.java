@@ -200,20 +200,16 @@ final class Prometheus implements Handler {
         var timings = requests.timingsByStatus();
         var name = "http_server_requests_seconds";
         head(text, name, "histogram", "Response time by route and status.");
-        timings.forEach(
-                it ->
-                        histogram(
-                                text,
-                                name,
-                                statusLabels(it),
-                                it.timing().buckets(),
-                                it.timing().seconds()));
+        timings.forEach(it ->
+                histogram(
+                        text,
+                        name,
+                        statusLabels(it),
+                        it.timing().buckets(),
+                        it.timing().seconds()));
         head(text, name + "_max", "gauge", "The longest response time of the last two minutes.");
-        timings.forEach(
-                it ->
-                        text.append(
-                                "%s_max{%s} %s\n"
-                                        .formatted(name, statusLabels(it), it.secondsMax())));
+        timings.forEach(it ->
+                text.append("%s_max{%s} %s\n".formatted(name, statusLabels(it), it.secondsMax())));
         return text.toString();
     }
 

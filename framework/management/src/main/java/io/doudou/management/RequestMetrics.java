@@ -218,12 +218,11 @@ final class RequestMetrics {
             long now = ticker.nanos();
             return Stream.of(series)
                     .sorted(Comparator.comparingInt(it -> it.status))
-                    .map(
-                            it ->
-                                    new StatusTiming(
-                                            it.status,
-                                            timing(List.of(it)),
-                                            it.recentMax(now) / NANOS_PER_SECOND));
+                    .map(it ->
+                            new StatusTiming(
+                                    it.status,
+                                    timing(List.of(it)),
+                                    it.recentMax(now) / NANOS_PER_SECOND));
         }
 
         private Timing timing(List<Series> parts) {

@@ -45,13 +45,12 @@ class UnlistedQueuesTest {
             shop.subscribe("orders", _ -> {}, SubscriptionOptions.queue("sender")).start();
             var request = HttpRequest.newBuilder(URI.create(shop.address() + page)).build();
 
-            eventually(
-                    () ->
-                            client.sendAsync(request, BodyHandlers.ofString())
-                                    .join()
-                                    .body()
-                                    .replace(" ", "")
-                                    .contains("\"othersUnknown\":true"));
+            eventually(() ->
+                    client.sendAsync(request, BodyHandlers.ofString())
+                            .join()
+                            .body()
+                            .replace(" ", "")
+                            .contains("\"othersUnknown\":true"));
         }
     }
 

@@ -40,13 +40,12 @@ class OddNetworksTest {
     void aPortInExclusiveUseIsReportedAndLeavesNoOpenFile() throws Exception {
         try (var network = OwnNetwork.open()) {
             var holder =
-                    network.call(
-                            () -> {
-                                var socket = new DatagramSocket(null);
-                                socket.setReuseAddress(false);
-                                socket.bind(new InetSocketAddress(5353));
-                                return socket;
-                            });
+                    network.call(() -> {
+                        var socket = new DatagramSocket(null);
+                        socket.setReuseAddress(false);
+                        socket.bind(new InetSocketAddress(5353));
+                        return socket;
+                    });
             assertThatThrownBy(() -> network.registry(Settings.none()))
                     .hasRootCauseInstanceOf(java.net.BindException.class)
                     .cause()

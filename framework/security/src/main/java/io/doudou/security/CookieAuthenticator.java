@@ -40,11 +40,10 @@ record CookieAuthenticator(TokenAuthenticator tokens, SameSite sites)
         }
         var token =
                 cookie(request, SECURE_NAME)
-                        .or(
-                                () ->
-                                        request.scheme().equals("https")
-                                                ? Optional.empty()
-                                                : cookie(request, NAME));
+                        .or(() ->
+                                request.scheme().equals("https")
+                                        ? Optional.empty()
+                                        : cookie(request, NAME));
         if (token.isPresent() && !sites.mayUseCookies(request)) {
             throw SameSite.forged();
         }
@@ -79,11 +78,10 @@ record CookieAuthenticator(TokenAuthenticator tokens, SameSite sites)
 
     static void respondWith(String token, Duration lifetime) {
         var exchange =
-                EXCHANGE.orElseThrow(
-                        () ->
-                                new IllegalStateException(
-                                        "a token cookie needs a request to the service that signs tokens, and %s=true"
-                                                .formatted(LoginOptions.COOKIE.key())));
+                EXCHANGE.orElseThrow(() ->
+                        new IllegalStateException(
+                                "a token cookie needs a request to the service that signs tokens, and %s=true"
+                                        .formatted(LoginOptions.COOKIE.key())));
         var request = exchange.request();
         if (!exchange.sites().isOwn(request)) {
             throw SameSite.forged();

@@ -135,13 +135,12 @@ final class Issuer implements Resource, Warmable {
 
     private JWKSet renewed(CachedKeys outdated) throws IOException {
         try {
-            return withFetchLock(
-                    () -> {
-                        if (isOutdated(requireNonNull(cached))) {
-                            fetchOrKeep();
-                        }
-                        return requireNonNull(cached).keys();
-                    });
+            return withFetchLock(() -> {
+                if (isOutdated(requireNonNull(cached))) {
+                    fetchOrKeep();
+                }
+                return requireNonNull(cached).keys();
+            });
         } catch (InterruptedIOException ended) {
             throw ended;
         } catch (IOException slow) {
@@ -155,17 +154,16 @@ final class Issuer implements Resource, Warmable {
      * limit is reached or the issuer does not respond.
      */
     JWKSet refetchKeys(JWKSet keys) throws IOException {
-        return withFetchLock(
-                () -> {
-                    var current = cached;
-                    if (current != null && current.keys() != keys) {
-                        return current.keys();
-                    }
-                    if (fetchLimit.tryTake(ticker.nanos())) {
-                        fetchOrKeep();
-                    }
-                    return keys();
-                });
+        return withFetchLock(() -> {
+            var current = cached;
+            if (current != null && current.keys() != keys) {
+                return current.keys();
+            }
+            if (fetchLimit.tryTake(ticker.nanos())) {
+                fetchOrKeep();
+            }
+            return keys();
+        });
     }
 
     /** The address of an endpoint in the discovery document, such as {@code token_endpoint}. */
@@ -219,17 +217,16 @@ final class Issuer implements Resource, Warmable {
     }
 
     private JWKSet firstKeys() throws IOException {
-        return withFetchLock(
-                () -> {
-                    var current = cached;
-                    if (current != null) {
-                        return current.keys();
-                    }
-                    if (!retryLimit.tryTake(ticker.nanos())) {
-                        throw new IOException(url + " has not responded yet");
-                    }
-                    return fetch();
-                });
+        return withFetchLock(() -> {
+            var current = cached;
+            if (current != null) {
+                return current.keys();
+            }
+            if (!retryLimit.tryTake(ticker.nanos())) {
+                throw new IOException(url + " has not responded yet");
+            }
+            return fetch();
+        });
     }
 
     /** One thread at a time fetches the keys; the others wait, but not for ever. */

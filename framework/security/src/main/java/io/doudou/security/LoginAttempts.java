@@ -104,10 +104,8 @@ final class LoginAttempts {
                 .map(bytes -> new String(bytes, UTF_8).split(" ", 3))
                 .filter(fields -> ticker.now().getEpochSecond() < Long.parseLong(fields[0]))
                 .map(fields -> new Attempt(fields[1], fields[2]))
-                .filter(
-                        it ->
-                                MessageDigest.isEqual(
-                                        it.state().getBytes(UTF_8), state.getBytes(UTF_8)));
+                .filter(it ->
+                        MessageDigest.isEqual(it.state().getBytes(UTF_8), state.getBytes(UTF_8)));
     }
 
     /** The {@code Set-Cookie} header that deletes an attempt. */

@@ -89,10 +89,8 @@ final class SameSite {
     /** A proxy that is not listed as trusted may have ended the page's TLS. */
     private static boolean isOfThisHost(String origin, Request request) {
         return request.origin()
-                .filter(
-                        own ->
-                                origin.equals(own)
-                                        || origin.equals(own.replaceFirst("^http:", "https:")))
+                .filter(own ->
+                        origin.equals(own) || origin.equals(own.replaceFirst("^http:", "https:")))
                 .isPresent();
     }
 

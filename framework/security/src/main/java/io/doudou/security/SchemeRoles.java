@@ -72,11 +72,10 @@ record SchemeRoles(Authenticator login, List<Authenticator> later) implements Au
     private static Optional<String> role(Authenticator login) {
         return login.scheme()
                 .map(LoginScheme::document)
-                .map(
-                        scheme ->
-                                scheme.containsKey("in")
-                                        ? scheme.get("in") + ":" + scheme.get("name")
-                                        : scheme.get("scheme"))
+                .map(scheme ->
+                        scheme.containsKey("in")
+                                ? scheme.get("in") + ":" + scheme.get("name")
+                                : scheme.get("scheme"))
                 .map(Object::toString);
     }
 

@@ -197,12 +197,10 @@ final class TokenVerifier {
     private boolean mayUseIdToken(Map<String, Object> claims) {
         var hasVerifiedEmail = String.valueOf(claims.get("email_verified")).equals("true");
         return idTokenCallers.stream()
-                .anyMatch(
-                        caller ->
-                                caller.equals("*")
-                                        || caller.equals(claims.get("sub"))
-                                        || (hasVerifiedEmail
-                                                && caller.equals(claims.get("email"))));
+                .anyMatch(caller ->
+                        caller.equals("*")
+                                || caller.equals(claims.get("sub"))
+                                || (hasVerifiedEmail && caller.equals(claims.get("email"))));
     }
 
     private Verified content(JWTClaimsSet verified) {

@@ -63,11 +63,10 @@ class BrowserTest {
         assertThat(cookies.getCookieStore().getCookies())
                 .filteredOn(cookie -> cookie.getName().startsWith("login-"))
                 .singleElement()
-                .satisfies(
-                        cookie -> {
-                            assertThat(cookie.isHttpOnly()).isTrue();
-                            assertThat(cookie.getValue()).doesNotContain("grace");
-                        });
+                .satisfies(cookie -> {
+                    assertThat(cookie.isHttpOnly()).isTrue();
+                    assertThat(cookie.getValue()).doesNotContain("grace");
+                });
     }
 
     @Test

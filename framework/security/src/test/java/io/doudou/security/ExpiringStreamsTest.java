@@ -167,11 +167,10 @@ class ExpiringStreamsTest {
 
     private Source<Map<String, String>> idle() {
         var values =
-                Source.<Map<String, String>>from(
-                        sink -> {
-                            sink.put(TICK);
-                            var _ = closed.await(IDLE.toSeconds(), SECONDS);
-                        });
+                Source.<Map<String, String>>from(sink -> {
+                    sink.put(TICK);
+                    var _ = closed.await(IDLE.toSeconds(), SECONDS);
+                });
         return new Source<>() {
             @Override
             public @Nullable Map<String, String> next() {

@@ -61,11 +61,8 @@ final class Greeter {
     /** The routes with an OpenAPI document. */
     static Routes documented(String document) {
         var bytes = document.getBytes(UTF_8);
-        return routes().documented(
-                        name ->
-                                name.endsWith("openapi.json")
-                                        ? new ByteArrayInputStream(bytes)
-                                        : null);
+        return routes().documented(name ->
+                name.endsWith("openapi.json") ? new ByteArrayInputStream(bytes) : null);
     }
 
     static String greet(ServiceClient greeter, int times) {

@@ -90,27 +90,22 @@ class OwnTokensTest {
         var tokens = TokenSigner.of(node.settings());
         var login = ADA.withClaims(Map.of("org", "acme")).withTenant(Tenant.of("acme"));
 
-        login.run(
-                () -> {
-                    assertThatThrownBy(
-                                    () ->
-                                            tokens.sign(
-                                                    login.withClaims(Map.of("org", "bolt")), HOUR))
-                            .hasMessageContaining("choose the tenant with withTenant");
-                    var moved = login.withTenant(Tenant.of("bolt"));
-                    assertThatThrownBy(() -> tokens.sign(moved, HOUR))
-                            .hasMessageContaining("roles in its present tenant");
-                    assertThatThrownBy(
-                                    () ->
-                                            moved.withClaims(Map.of())
-                                                    .run(() -> tokens.sign(Caller.current(), HOUR)))
-                            .hasMessageContaining("roles in its present tenant");
-                    assertThat(tokens.sign(login, HOUR)).isNotEmpty();
-                    var token = tokens.sign(moved.withRoles("reader"), HOUR);
-                    assertThat(Base64.getUrlDecoder().decode(token.split("\\.")[1]))
-                            .asString(UTF_8)
-                            .contains("\"org\":\"bolt\"");
-                });
+        login.run(() -> {
+            assertThatThrownBy(() -> tokens.sign(login.withClaims(Map.of("org", "bolt")), HOUR))
+                    .hasMessageContaining("choose the tenant with withTenant");
+            var moved = login.withTenant(Tenant.of("bolt"));
+            assertThatThrownBy(() -> tokens.sign(moved, HOUR))
+                    .hasMessageContaining("roles in its present tenant");
+            assertThatThrownBy(() ->
+                            moved.withClaims(Map.of())
+                                    .run(() -> tokens.sign(Caller.current(), HOUR)))
+                    .hasMessageContaining("roles in its present tenant");
+            assertThat(tokens.sign(login, HOUR)).isNotEmpty();
+            var token = tokens.sign(moved.withRoles("reader"), HOUR);
+            assertThat(Base64.getUrlDecoder().decode(token.split("\\.")[1]))
+                    .asString(UTF_8)
+                    .contains("\"org\":\"bolt\"");
+        });
     }
 
     @Test
@@ -230,14 +225,10 @@ class OwnTokensTest {
                         "visits",
                         List.of(Map.of("at", Instant.EPOCH)));
 
-        claims.forEach(
-                (name, value) ->
-                        assertThatIllegalArgumentException()
-                                .isThrownBy(
-                                        () ->
-                                                signer.sign(
-                                                        ADA.withClaims(Map.of(name, value)), HOUR))
-                                .withMessageContaining("claim " + name));
+        claims.forEach((name, value) ->
+                assertThatIllegalArgumentException()
+                        .isThrownBy(() -> signer.sign(ADA.withClaims(Map.of(name, value)), HOUR))
+                        .withMessageContaining("claim " + name));
         var earlier = ADA.withClaims(Map.of("iss", ownUrl, "exp", 1, "aud", "password-reset"));
         assertThatIllegalArgumentException().isThrownBy(() -> signer.sign(earlier, HOUR));
     }

@@ -113,22 +113,20 @@ class ProtocolsTest {
         return request.headers()
                 .first("Authorization")
                 .filter(credentials -> credentials.startsWith("Badge "))
-                .map(
-                        credentials ->
-                                Caller.named(credentials.substring("Badge ".length()))
-                                        .withRoles("librarian")
-                                        .withAuthorization(credentials));
+                .map(credentials ->
+                        Caller.named(credentials.substring("Badge ".length()))
+                                .withRoles("librarian")
+                                .withAuthorization(credentials));
     }
 
     @Test
     void aServiceWithAConfiguredAddressGetsNoTokenByDefault() {
         var seen = new AtomicReference<>("");
         var other = services.plain(Map.of());
-        other.authenticate(
-                request -> {
-                    seen.set(request.headers().first("Authorization").orElse("none"));
-                    return Optional.of(Caller.named("x").withRoles("librarian"));
-                });
+        other.authenticate(request -> {
+            seen.set(request.headers().first("Authorization").orElse("none"));
+            return Optional.of(Caller.named("x").withRoles("librarian"));
+        });
         other.serve(Greeter.routes()).start();
         var greeter = services.application(Map.of("GREETER", other.address())).client("greeter");
 

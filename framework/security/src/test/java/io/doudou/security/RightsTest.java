@@ -341,10 +341,9 @@ class RightsTest {
         assertThatThrownBy(() -> late.run(() -> greet(app)))
                 .isInstanceOfSatisfying(
                         Fault.class, it -> assertThat(it.code()).isEqualTo("token.expired"));
-        late.run(
-                () ->
-                        assertThat(Relay.ask(app.client("relay"), "who", Map.of()))
-                                .isEqualTo("unknown caller"));
+        late.run(() ->
+                assertThat(Relay.ask(app.client("relay"), "who", Map.of()))
+                        .isEqualTo("unknown caller"));
     }
 
     private static String greet(Application app) {

@@ -110,13 +110,9 @@ class ServiceIdentitiesTest {
 
     @Test
     void aDamagedKeyStopsTheStartAndIsNotShown() {
-        assertThatThrownBy(
-                        () ->
-                                services.application(
-                                                Map.of(
-                                                        SystemOptions.IDENTITY.key(),
-                                                        "mail:c2VjcmV0"))
-                                        .start())
+        assertThatThrownBy(() ->
+                        services.application(Map.of(SystemOptions.IDENTITY.key(), "mail:c2VjcmV0"))
+                                .start())
                 .hasMessageContaining("GDD_SYSTEM_IDENTITY must have the form")
                 .hasMessageNotContaining("c2VjcmV0");
     }

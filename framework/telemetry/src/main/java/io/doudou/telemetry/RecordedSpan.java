@@ -41,12 +41,11 @@ final class RecordedSpan implements Tracing.Span, SpanRecorder.Span {
 
     @Override
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
-        return scope.<R, X>call(
-                () -> {
-                    try (var _ = context.makeCurrent()) {
-                        return work.call();
-                    }
-                });
+        return scope.<R, X>call(() -> {
+            try (var _ = context.makeCurrent()) {
+                return work.call();
+            }
+        });
     }
 
     @Override

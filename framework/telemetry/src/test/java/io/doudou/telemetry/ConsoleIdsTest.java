@@ -49,11 +49,10 @@ class ConsoleIdsTest {
         var environment = Map.of("GDD_MANAGE_ENABLE", "true", "GREETER", address(greeter, scheme));
         var caller = programs.program(environment).tracing(Telemetry.of(OpenTelemetry.noop()));
         var sent = new CopyOnWriteArrayList<String>();
-        caller.callFilter(
-                (attempt, next) -> {
-                    sent.addAll(attempt.request().headers().all(RecordedStep.HEADER));
-                    next.run();
-                });
+        caller.callFilter((attempt, next) -> {
+            sent.addAll(attempt.request().headers().all(RecordedStep.HEADER));
+            next.run();
+        });
 
         Greeter.hello(caller.client("greeter"), "Ada");
 

@@ -19,13 +19,11 @@ class PollingTest {
     private void run(String thread, CallScope scope, String statement) throws InterruptedException {
         Thread.ofVirtual()
                 .name(thread)
-                .start(
-                        () ->
-                                scope.call(
-                                        () -> {
-                                            statements.begin(statement, Map.of()).close();
-                                            return true;
-                                        }))
+                .start(() ->
+                        scope.call(() -> {
+                            statements.begin(statement, Map.of()).close();
+                            return true;
+                        }))
                 .join();
     }
 

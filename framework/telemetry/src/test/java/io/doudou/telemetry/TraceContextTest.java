@@ -161,15 +161,14 @@ class TraceContextTest {
         var client = front.client("greeter");
         var tracer = recorder.sdk().getTracer("program");
         var work =
-                new Greeter(
-                        name -> {
-                            var own = tracer.spanBuilder("own").startSpan();
-                            try (var _ = own.makeCurrent()) {
-                                return Greeter.hello(client, name);
-                            } finally {
-                                own.end();
-                            }
-                        });
+                new Greeter(name -> {
+                    var own = tracer.spanBuilder("own").startSpan();
+                    try (var _ = own.makeCurrent()) {
+                        return Greeter.hello(client, name);
+                    } finally {
+                        own.end();
+                    }
+                });
         front.serve(work.routes().named("front")).start();
         get(front, "User-Agent", "me");
 
@@ -189,13 +188,12 @@ class TraceContextTest {
         var front = programs.program(Map.of("GREETER", downstream.address()));
         var client = front.client("greeter");
         var work =
-                new Greeter(
-                        name -> {
-                            var more = Baggage.current().toBuilder().put("Shop", "north").build();
-                            try (var _ = more.makeCurrent()) {
-                                return Greeter.hello(client, name);
-                            }
-                        });
+                new Greeter(name -> {
+                    var more = Baggage.current().toBuilder().put("Shop", "north").build();
+                    try (var _ = more.makeCurrent()) {
+                        return Greeter.hello(client, name);
+                    }
+                });
         front.serve(work.routes().named("front")).start();
 
         assertThat(get(front, "baggage", "tenant=7")).contains("tenant=7").contains("Shop=north");

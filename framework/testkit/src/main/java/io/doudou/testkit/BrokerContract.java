@@ -244,12 +244,11 @@ public abstract class BrokerContract {
         var inside = new AtomicInteger();
         var most = new AtomicInteger();
         var orders =
-                new CollectingReceiver(
-                        delivery -> {
-                            most.accumulateAndGet(inside.incrementAndGet(), Math::max);
-                            Ticker.system().sleep(Duration.ofNanos(1000));
-                            inside.decrementAndGet();
-                        });
+                new CollectingReceiver(delivery -> {
+                    most.accumulateAndGet(inside.incrementAndGet(), Math::max);
+                    Ticker.system().sleep(Duration.ofNanos(1000));
+                    inside.decrementAndGet();
+                });
         subscribe("orders", SubscriptionOptions.defaults(), orders);
         inParallel(4, i -> () -> publish(i + "-", 100));
         orders.texts(400);
@@ -260,13 +259,12 @@ public abstract class BrokerContract {
     void aMessageIsDeliveredAgainWhenItsReceiverThrows() throws Exception {
         var attempts = new ArrayList<Integer>();
         var orders =
-                new CollectingReceiver(
-                        delivery -> {
-                            attempts.add(delivery.attempt());
-                            if (delivery.attempt() < 3) {
-                                throw new IllegalStateException("not yet");
-                            }
-                        });
+                new CollectingReceiver(delivery -> {
+                    attempts.add(delivery.attempt());
+                    if (delivery.attempt() < 3) {
+                        throw new IllegalStateException("not yet");
+                    }
+                });
         subscribe("orders", QUICK, orders);
         publish(2);
         assertThat(orders.texts(2)).isEqualTo(numbers(2));
@@ -323,12 +321,11 @@ public abstract class BrokerContract {
     @Test
     void aSubscriptionSurvivesAnErrorOfItsReceiver() throws Exception {
         var orders =
-                new CollectingReceiver(
-                        delivery -> {
-                            if (delivery.attempt() == 1) {
-                                throw new StackOverflowError("too deep");
-                            }
-                        });
+                new CollectingReceiver(delivery -> {
+                    if (delivery.attempt() == 1) {
+                        throw new StackOverflowError("too deep");
+                    }
+                });
         subscribe("orders", QUICK, orders);
         publish(2);
         assertThat(orders.texts(2)).isEqualTo(numbers(2));
@@ -338,12 +335,11 @@ public abstract class BrokerContract {
     void aReceiverThatHangsIsInterruptedAndTriedAgain() throws Exception {
         var dead = subscribe("orders.dead", SubscriptionOptions.defaults());
         var orders =
-                new CollectingReceiver(
-                        delivery -> {
-                            if (delivery.message().text().equals("0")) {
-                                new CountDownLatch(1).await();
-                            }
-                        });
+                new CollectingReceiver(delivery -> {
+                    if (delivery.message().text().equals("0")) {
+                        new CountDownLatch(1).await();
+                    }
+                });
         subscribe("orders", QUICK.attempts(2).timeLimit(SHORT), orders);
         publish(2);
         assertThat(orders.texts(1)).containsExactly("1");
@@ -410,11 +406,10 @@ public abstract class BrokerContract {
         var begun = new CountDownLatch(1);
         var gate = new CountDownLatch(1);
         var orders =
-                new CollectingReceiver(
-                        delivery -> {
-                            begun.countDown();
-                            gate.await();
-                        });
+                new CollectingReceiver(delivery -> {
+                    begun.countDown();
+                    gate.await();
+                });
         var subscription = subscribe("orders", SubscriptionOptions.defaults(), orders);
         var publishing = Thread.ofVirtual().start(() -> publish(1));
         begun.await();
@@ -559,10 +554,8 @@ public abstract class BrokerContract {
         for (var topic : List.of("", " ", "x".repeat(256))) {
             assertThatThrownBy(() -> publisher.publish(topic, Message.of("")))
                     .isInstanceOf(IllegalArgumentException.class);
-            assertThatThrownBy(
-                            () ->
-                                    broker.subscribe(
-                                            topic, delivery -> {}, SubscriptionOptions.defaults()))
+            assertThatThrownBy(() ->
+                            broker.subscribe(topic, delivery -> {}, SubscriptionOptions.defaults()))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }
@@ -578,10 +571,8 @@ public abstract class BrokerContract {
         subscription.close();
         assertThatThrownBy(() -> broker.publish("orders", Message.of("")))
                 .isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(
-                        () ->
-                                broker.subscribe(
-                                        "orders", delivery -> {}, SubscriptionOptions.defaults()))
+        assertThatThrownBy(() ->
+                        broker.subscribe("orders", delivery -> {}, SubscriptionOptions.defaults()))
                 .isInstanceOf(IllegalStateException.class);
     }
 

@@ -208,14 +208,13 @@ public abstract class ConversationContract {
                 var stream = open(arrivals)) {
             var padding = "x".repeat(10_000);
             var sent =
-                    threads.submit(
-                            () -> {
-                                for (int i = 0; i < 10_000; i++) {
-                                    stream.send(Message.of(i + (i % 100 == 0 ? padding : "")));
-                                }
-                                stream.end();
-                                return true;
-                            });
+                    threads.submit(() -> {
+                        for (int i = 0; i < 10_000; i++) {
+                            stream.send(Message.of(i + (i % 100 == 0 ? padding : "")));
+                        }
+                        stream.end();
+                        return true;
+                    });
             for (int i = 0; i < 10_000; i++) {
                 assertThat(next(stream).text().replace("x", "")).isEqualTo("re: " + i);
             }

@@ -82,11 +82,10 @@ public final class Fake<T> {
     public <R extends @Nullable Object> When<R> when(Example<T, R> example) {
         var seen = new CopyOnWriteArrayList<Call>();
         T recorder =
-                proxy(
-                        (_, method, arguments) -> {
-                            seen.add(Call.of(method, arguments));
-                            return zero(method.getReturnType());
-                        });
+                proxy((_, method, arguments) -> {
+                    seen.add(Call.of(method, arguments));
+                    return zero(method.getReturnType());
+                });
         try {
             example.call(recorder);
         } catch (Exception impossible) {

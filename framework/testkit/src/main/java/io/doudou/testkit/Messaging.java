@@ -61,10 +61,9 @@ public final class Messaging {
     public static void publishWithin(Duration limit, Broker broker, String topic, Message message) {
         CallScope.NONE
                 .within(limit, Ticker.system())
-                .call(
-                        () -> {
-                            broker.publish(topic, message);
-                            return true;
-                        });
+                .call(() -> {
+                    broker.publish(topic, message);
+                    return true;
+                });
     }
 }

@@ -129,11 +129,10 @@ final class NumberedEvents {
     private static void publish(Broker publisher, int number) {
         var message = Message.of("" + number).with(Message.KEY, "key-" + number % KEYS);
         Eventually.eventually(
-                Eventually.despiteOutages(
-                        () -> {
-                            publisher.publish("orders", message);
-                            return true;
-                        }));
+                Eventually.despiteOutages(() -> {
+                    publisher.publish("orders", message);
+                    return true;
+                }));
     }
 
     /** Returns when the time is over, too: the assertions then name what is missing. */

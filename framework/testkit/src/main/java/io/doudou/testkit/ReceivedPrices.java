@@ -44,11 +44,10 @@ final class ReceivedPrices implements PriceEvents {
     /** Publishes a price, again while the broker's server is down. */
     static void publish(Broker broker, String article, long cents) {
         eventually(
-                despiteOutages(
-                        () -> {
-                            publisher(broker).changed(new Price(article, cents));
-                            return true;
-                        }));
+                despiteOutages(() -> {
+                    publisher(broker).changed(new Price(article, cents));
+                    return true;
+                }));
     }
 
     Subscription subscribe(Broker broker) {

@@ -188,11 +188,10 @@ public abstract class RegistryContract {
                             .containsExactlyInAnyOrder(
                                     version("1", node("a")), version("2", node("b")));
                     publish(version("2", node("a")));
-                    eventually(
-                            () ->
-                                    assertThat(registry.lookup("usersvc"))
-                                            .extracting(Service::version)
-                                            .containsExactly("2"));
+                    eventually(() ->
+                            assertThat(registry.lookup("usersvc"))
+                                    .extracting(Service::version)
+                                    .containsExactly("2"));
                     assertThat(ids(awaitNodes("usersvc", 2))).containsExactlyInAnyOrder("a", "b");
                 });
     }
@@ -580,11 +579,10 @@ public abstract class RegistryContract {
     private List<Service> awaitNodes(String name, int nodes) {
         // Another look-up could have another result, while changes are still arriving.
         var found = new AtomicReference<List<Service>>(List.of());
-        eventually(
-                () -> {
-                    found.set(registry.lookup(name));
-                    assertThat(nodes(found.get())).hasSize(nodes);
-                });
+        eventually(() -> {
+            found.set(registry.lookup(name));
+            assertThat(nodes(found.get())).hasSize(nodes);
+        });
         return Objects.requireNonNull(found.get());
     }
 

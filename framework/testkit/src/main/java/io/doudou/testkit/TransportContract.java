@@ -178,16 +178,15 @@ public abstract class TransportContract extends ConversationContract {
             try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 for (int caller = 0; caller < 10; caller++) {
                     var name = "caller " + caller + " call ";
-                    threads.execute(
-                            () -> {
-                                for (int i = 0; i < 1000; i++) {
-                                    var request = Message.of(name + i);
-                                    var response = transport.call(echo.address(), request, LONG);
-                                    if (response.text().equals(name + i)) {
-                                        right.incrementAndGet();
-                                    }
-                                }
-                            });
+                    threads.execute(() -> {
+                        for (int i = 0; i < 1000; i++) {
+                            var request = Message.of(name + i);
+                            var response = transport.call(echo.address(), request, LONG);
+                            if (response.text().equals(name + i)) {
+                                right.incrementAndGet();
+                            }
+                        }
+                    });
                 }
             }
         }

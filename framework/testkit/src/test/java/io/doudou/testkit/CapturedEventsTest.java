@@ -21,13 +21,12 @@ class CapturedEventsTest {
         var events = CapturedEvents.of(LoanEvents.class);
         var published = events.listener();
         Thread.ofVirtual()
-                .start(
-                        () -> {
-                            published.lent(new Lent(1));
-                            published.returned(new Returned(1));
-                            published.lent(new Lent(2));
-                            published.returned(new Returned(2));
-                        });
+                .start(() -> {
+                    published.lent(new Lent(1));
+                    published.returned(new Returned(1));
+                    published.lent(new Lent(2));
+                    published.returned(new Returned(2));
+                });
 
         assertThat(events.next(Lent.class)).isEqualTo(new Lent(1));
         assertThat(events.next(Lent.class)).isEqualTo(new Lent(2));

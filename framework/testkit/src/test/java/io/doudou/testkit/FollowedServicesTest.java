@@ -55,11 +55,10 @@ class FollowedServicesTest {
         report();
         ticker.advance(Duration.ofSeconds(9));
         assertThat(report("b")).containsExactly("b", "a");
-        eventually(
-                () -> {
-                    ticker.advance(Duration.ofSeconds(1));
-                    return listed().equals(List.of("b"));
-                });
+        eventually(() -> {
+            ticker.advance(Duration.ofSeconds(1));
+            return listed().equals(List.of("b"));
+        });
     }
 
     @Test

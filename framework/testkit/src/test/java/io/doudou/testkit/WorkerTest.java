@@ -82,12 +82,11 @@ class WorkerTest {
         var seen = new LinkedBlockingQueue<WorkerStatus>();
         next.add(new IllegalStateException("first"));
         next.add(
-                new NormalReturn(
-                        () -> {
-                            worker.recovered();
-                            seen.add(worker.status());
-                            throw new IllegalStateException("second");
-                        }));
+                new NormalReturn(() -> {
+                    worker.recovered();
+                    seen.add(worker.status());
+                    throw new IllegalStateException("second");
+                }));
         next.add(new NormalReturn(() -> seen.add(worker.status())));
         worker.start();
         assertThat(seen.take().failingSince()).isEmpty();
@@ -202,11 +201,10 @@ class WorkerTest {
         next.add(new NormalReturn(begun::countDown));
         var worker =
                 workers.create("renewal", this::task)
-                        .atEnd(
-                                () -> {
-                                    assertThat(Thread.currentThread().isInterrupted()).isFalse();
-                                    ended.countDown();
-                                });
+                        .atEnd(() -> {
+                            assertThat(Thread.currentThread().isInterrupted()).isFalse();
+                            ended.countDown();
+                        });
         worker.start();
         begun.await();
         worker.close();

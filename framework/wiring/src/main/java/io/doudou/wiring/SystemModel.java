@@ -106,15 +106,10 @@ public record SystemModel(String name, List<SystemProgram> programs) {
     public List<SystemProgram> unprotectedSubscribersOf(SystemProgram publisher) {
         return programs.stream()
                 .filter(it -> !publisher.has(Trait.KEEPS_EVENTS) && !it.equals(publisher))
-                .filter(
-                        it ->
-                                it.events().queues().stream()
-                                        .anyMatch(
-                                                queue ->
-                                                        publisher
-                                                                .events()
-                                                                .published()
-                                                                .contains(queue.topic())))
+                .filter(it ->
+                        it.events().queues().stream()
+                                .anyMatch(queue ->
+                                        publisher.events().published().contains(queue.topic())))
                 .toList();
     }
 

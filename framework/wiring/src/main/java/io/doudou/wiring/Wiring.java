@@ -122,9 +122,8 @@ public record Wiring(SystemModel model, SystemKeys keys) {
         var queues =
                 programs.stream()
                         .filter(it -> it.has(Trait.KEEPS_EVENTS))
-                        .flatMap(
-                                publisher ->
-                                        model.programs().stream().flatMap(publisher::queuesAt));
+                        .flatMap(publisher ->
+                                model.programs().stream().flatMap(publisher::queuesAt));
         var callers =
                 programs.stream()
                         .flatMap(it -> it.admits().stream())

@@ -122,12 +122,11 @@ record Registration(String id, Service service, boolean isSecure, List<String> p
         var all =
                 new LinkedHashSet<>(
                         new Tags(service.version(), service.endpoints(), metadata).texts());
-        metadata.forEach(
-                (name, value) -> {
-                    if (name.startsWith(TAG) && value.equals("true")) {
-                        all.add(name.substring(TAG.length()));
-                    }
-                });
+        metadata.forEach((name, value) -> {
+            if (name.startsWith(TAG) && value.equals("true")) {
+                all.add(name.substring(TAG.length()));
+            }
+        });
         all.addAll(plainTags);
         return List.copyOf(all);
     }
@@ -161,17 +160,15 @@ record Registration(String id, Service service, boolean isSecure, List<String> p
     private Map<String, String> meta() {
         var meta = new TreeMap<String, String>(isSecure ? Map.of(SECURE, "true") : Map.of());
         node().metadata()
-                .forEach(
-                        (name, value) -> {
-                            var isValid =
-                                    META_NAME.matcher(name).matches()
-                                            && !name.toLowerCase(Locale.ROOT)
-                                                    .startsWith(CONSUL_PREFIX)
-                                            && value.getBytes(UTF_8).length <= META_VALUE_BYTES_MAX;
-                            if (isValid && meta.size() < META_PAIRS_MAX) {
-                                meta.putIfAbsent(name, value);
-                            }
-                        });
+                .forEach((name, value) -> {
+                    var isValid =
+                            META_NAME.matcher(name).matches()
+                                    && !name.toLowerCase(Locale.ROOT).startsWith(CONSUL_PREFIX)
+                                    && value.getBytes(UTF_8).length <= META_VALUE_BYTES_MAX;
+                    if (isValid && meta.size() < META_PAIRS_MAX) {
+                        meta.putIfAbsent(name, value);
+                    }
+                });
         return meta;
     }
 

@@ -132,12 +132,8 @@ final class ServiceRecords {
             timeToLive = shorter(timeToLive, host.timeToLive());
             host.text()
                     .map(text -> url.at(text, record.getPort()))
-                    .map(
-                            address ->
-                                    new Node(
-                                            id(name, record, records),
-                                            address,
-                                            metadata(record, records)))
+                    .map(address ->
+                            new Node(id(name, record, records), address, metadata(record, records)))
                     .ifPresent(nodes::add);
         }
         return Found.of(service, nodes.stream(), timeToLive);
@@ -191,10 +187,9 @@ final class ServiceRecords {
         var isFurther =
                 !listsAllPorts(service)
                         && all.stream()
-                                .anyMatch(
-                                        each ->
-                                                each.getPort() < record.getPort()
-                                                        && each.getTarget().equals(host));
+                                .anyMatch(each ->
+                                        each.getPort() < record.getPort()
+                                                && each.getTarget().equals(host));
         return host.relativize(domain) + (isFurther ? ":" + record.getPort() : "");
     }
 

@@ -108,25 +108,23 @@ final class KnotServer implements AutoCloseable {
 
     /** Adds the nodes of a service, as Kubernetes does for a headless Service. */
     void add(Service service) {
-        send(
-                update -> {
-                    for (var node : service.nodes()) {
-                        var host = host(service, node);
-                        update.replace(host, Type.A, 0, URI.create(node.address()).getHost());
-                        update.add(inZone(service.name()), Type.SRV, 0, target(node, host));
-                    }
-                });
+        send(update -> {
+            for (var node : service.nodes()) {
+                var host = host(service, node);
+                update.replace(host, Type.A, 0, URI.create(node.address()).getHost());
+                update.add(inZone(service.name()), Type.SRV, 0, target(node, host));
+            }
+        });
     }
 
     void remove(Service service) {
-        send(
-                update -> {
-                    for (var node : service.nodes()) {
-                        var host = host(service, node);
-                        update.delete(host);
-                        update.delete(inZone(service.name()), Type.SRV, target(node, host));
-                    }
-                });
+        send(update -> {
+            for (var node : service.nodes()) {
+                var host = host(service, node);
+                update.delete(host);
+                update.delete(inZone(service.name()), Type.SRV, target(node, host));
+            }
+        });
     }
 
     private static Name host(Service service, Node node) {

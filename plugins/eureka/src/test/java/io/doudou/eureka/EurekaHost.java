@@ -134,12 +134,11 @@ final class EurekaHost implements AutoCloseable {
                         "--logging.level.root=error");
         var all = Stream.concat(arguments.stream(), Stream.of(more)).toArray(String[]::new);
         running = SpringApplication.run(program, all);
-        running.addApplicationListener(
-                event -> {
-                    if (event instanceof EurekaInstanceRenewedEvent) {
-                        heartbeats.incrementAndGet();
-                    }
-                });
+        running.addApplicationListener(event -> {
+            if (event instanceof EurekaInstanceRenewedEvent) {
+                heartbeats.incrementAndGet();
+            }
+        });
     }
 
     /** How many heartbeats the server has counted. */

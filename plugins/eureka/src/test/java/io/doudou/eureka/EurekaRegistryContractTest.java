@@ -91,10 +91,9 @@ class EurekaRegistryContractTest extends RegistryContract {
     @Override
     protected Registry open() {
         var registry = open(settings());
-        eventually(
-                () ->
-                        Stream.of("usersvc", "orders", "sharedsvc")
-                                .allMatch(name -> registry.lookup(name).isEmpty()));
+        eventually(() ->
+                Stream.of("usersvc", "orders", "sharedsvc")
+                        .allMatch(name -> registry.lookup(name).isEmpty()));
         return registry;
     }
 

@@ -80,12 +80,11 @@ final class PlainEurekaClient implements OtherProgram, AutoCloseable {
                         .stream()
                         .filter(each -> each.getStatus() == InstanceInfo.InstanceStatus.UP)
                         .map(EurekaServiceInstance::new)
-                        .map(
-                                each ->
-                                        new Node(
-                                                each.getInstanceId(),
-                                                each.getUri().toString(),
-                                                each.getMetadata()))
+                        .map(each ->
+                                new Node(
+                                        each.getInstanceId(),
+                                        each.getUri().toString(),
+                                        each.getMetadata()))
                         .toList();
     }
 

@@ -104,14 +104,13 @@ final class Backlog {
     /** Adds a whole batch at once, to avoid lock contention for each message. */
     synchronized void add(ConsumerRecords<byte[], byte[]> records) {
         records.nextOffsets()
-                .forEach(
-                        (name, next) -> {
-                            var partition = partitions.get(name);
-                            if (partition != null && !toRewind.contains(name)) {
-                                add(partition, records.records(name));
-                                partition.readUpTo(next.offset());
-                            }
-                        });
+                .forEach((name, next) -> {
+                    var partition = partitions.get(name);
+                    if (partition != null && !toRewind.contains(name)) {
+                        add(partition, records.records(name));
+                        partition.readUpTo(next.offset());
+                    }
+                });
         wakeTasks();
     }
 
@@ -212,11 +211,10 @@ final class Backlog {
         }
         partition.dropTail();
         toRewind.add(partition.name());
-        ready.removeIf(
-                each ->
-                        each.partition.equals(partition)
-                                && !each.equals(hold.item)
-                                && hold.parked.add(each));
+        ready.removeIf(each ->
+                each.partition.equals(partition)
+                        && !each.equals(hold.item)
+                        && hold.parked.add(each));
         hold.parked.removeIf(each -> !partition.contains(each));
     }
 

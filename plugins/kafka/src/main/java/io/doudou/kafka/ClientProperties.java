@@ -131,14 +131,13 @@ final class ClientProperties {
     /** The properties of one kind of client; those with its prefix replace the general ones. */
     Map<String, String> of(Client client) {
         var own = new HashMap<String, String>();
-        all.forEach(
-                (name, value) -> {
-                    if (name.startsWith(client.prefix())) {
-                        own.put(withoutPrefix(name), value);
-                    } else if (name.equals(withoutPrefix(name))) {
-                        own.putIfAbsent(name, value);
-                    }
-                });
+        all.forEach((name, value) -> {
+            if (name.startsWith(client.prefix())) {
+                own.put(withoutPrefix(name), value);
+            } else if (name.equals(withoutPrefix(name))) {
+                own.putIfAbsent(name, value);
+            }
+        });
         return own;
     }
 }

@@ -20,14 +20,13 @@ record DeadLetterRetention(Cluster cluster, String topic) {
     void warnIfLimited() {
         var name = cluster.topics().name(topic);
         evidence(name)
-                .ifPresent(
-                        why ->
-                                LOG.log(
-                                        Level.WARNING,
-                                        "dead letters in {0} may expire, because {1}; to keep them,"
-                                                + " set its retention.ms=-1",
-                                        name,
-                                        why));
+                .ifPresent(why ->
+                        LOG.log(
+                                Level.WARNING,
+                                "dead letters in {0} may expire, because {1}; to keep them,"
+                                        + " set its retention.ms=-1",
+                                name,
+                                why));
     }
 
     private Optional<String> evidence(String name) {

@@ -179,11 +179,10 @@ final class DeadLetterTopic implements DeadLetterStore, AutoCloseable {
     @Override
     public long count() {
         var count = new AtomicLong();
-        scan(
-                _ -> {
-                    count.incrementAndGet();
-                    return Step.KEEP;
-                });
+        scan(_ -> {
+            count.incrementAndGet();
+            return Step.KEEP;
+        });
         return count.get();
     }
 
@@ -198,10 +197,8 @@ final class DeadLetterTopic implements DeadLetterStore, AutoCloseable {
      */
     private String group() {
         return exactGroup
-                .filter(
-                        exact ->
-                                !cluster.offsets().mayDescribe(deadTopic, usualGroup)
-                                        || isInUse(exact))
+                .filter(exact ->
+                        !cluster.offsets().mayDescribe(deadTopic, usualGroup) || isInUse(exact))
                 .orElse(usualGroup);
     }
 

@@ -158,17 +158,14 @@ final class GroupPosition implements Position {
     private boolean tryCommit(Consumer<byte[], byte[]> client, Collection<TopicPartition> leaving) {
         var offsets = offsets(leaving);
         offsets.entrySet()
-                .removeIf(
-                        each ->
-                                confirmed.entrySet().contains(each)
-                                        && sent.entrySet().contains(each));
+                .removeIf(each ->
+                        confirmed.entrySet().contains(each) && sent.entrySet().contains(each));
         try {
             sent.putAll(offsets);
-            despiteWakeups(
-                    () -> {
-                        client.commitSync(offsets, Clients.TIMEOUT);
-                        return offsets;
-                    });
+            despiteWakeups(() -> {
+                client.commitSync(offsets, Clients.TIMEOUT);
+                return offsets;
+            });
             committed(offsets, null);
             return true;
         } catch (KafkaException failure) {
@@ -180,17 +177,16 @@ final class GroupPosition implements Position {
     private Map<TopicPartition, OffsetAndMetadata> offsets(Collection<TopicPartition> leaving) {
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
         backlog.processed()
-                .forEach(
-                        (partition, processed) ->
-                                offsets.put(
-                                        partition,
-                                        isRestarting
-                                                ? new OffsetAndMetadata(0, topicId.toString())
-                                                : marks.offset(
-                                                        partition,
-                                                        processed,
-                                                        topicId,
-                                                        leaving.contains(partition))));
+                .forEach((partition, processed) ->
+                        offsets.put(
+                                partition,
+                                isRestarting
+                                        ? new OffsetAndMetadata(0, topicId.toString())
+                                        : marks.offset(
+                                                partition,
+                                                processed,
+                                                topicId,
+                                                leaving.contains(partition))));
         return offsets;
     }
 

@@ -75,11 +75,10 @@ final class LogReader {
                 cluster.workers()
                         .create("kafka-subscription-" + topic, this::run)
                         .onPlatformThread()
-                        .atEnd(
-                                () -> {
-                                    rights.withdraw();
-                                    end.run();
-                                });
+                        .atEnd(() -> {
+                            rights.withdraw();
+                            end.run();
+                        });
         this.reception = new Reception(topic, worker, cluster.ticker());
     }
 

@@ -22,9 +22,8 @@ record LostOffsets(Cluster cluster, String topic, Optional<String> queue, Backlo
         }
         var beginnings = cluster.offsets().beginnings(topic);
         lost.offsetOutOfRangePartitions()
-                .forEach(
-                        (each, next) ->
-                                skip(client, each, next, beginnings.getOrDefault(each, 0L)));
+                .forEach((each, next) ->
+                        skip(client, each, next, beginnings.getOrDefault(each, 0L)));
     }
 
     private void skip(

@@ -43,12 +43,11 @@ final class MessageEncoding {
                         key,
                         isTombstone ? null : message.body());
         message.header()
-                .forEach(
-                        (name, value) -> {
-                            if (!name.equalsIgnoreCase(TOMBSTONE)) {
-                                record.headers().add(name, BinaryHeaders.bytes(value));
-                            }
-                        });
+                .forEach((name, value) -> {
+                    if (!name.equalsIgnoreCase(TOMBSTONE)) {
+                        record.headers().add(name, BinaryHeaders.bytes(value));
+                    }
+                });
         return record;
     }
 
@@ -67,12 +66,11 @@ final class MessageEncoding {
             }
         }
         letter.header()
-                .forEach(
-                        (name, value) -> {
-                            if (isOfDeadLetter(name)) {
-                                record.headers().add(name, BinaryHeaders.bytes(value));
-                            }
-                        });
+                .forEach((name, value) -> {
+                    if (isOfDeadLetter(name)) {
+                        record.headers().add(name, BinaryHeaders.bytes(value));
+                    }
+                });
         return record;
     }
 

@@ -69,10 +69,8 @@ final class Offsets {
         var options = new ListOffsetsOptions(isolation);
         var right = "Read on the topic " + topics.name(topic);
         var found = new HashMap<TopicPartition, Long>();
-        requests.retryWhileUnknown(
-                        () ->
-                                requests.result(
-                                        requests.admin().listOffsets(wanted, options).all(), right))
+        requests.retryWhileUnknown(() ->
+                        requests.result(requests.admin().listOffsets(wanted, options).all(), right))
                 .forEach((partition, each) -> found.put(partition, each.offset()));
         found.values().removeIf(offset -> offset < 0);
         return found;

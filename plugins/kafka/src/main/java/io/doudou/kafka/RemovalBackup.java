@@ -49,16 +49,13 @@ final class RemovalBackup {
     /** Copies committed offsets. Only warns of a failure, because the removals have happened. */
     void save(Map<TopicPartition, OffsetAndMetadata> offsets) {
         try {
-            offsets.forEach(
-                    (partition, offset) -> {
-                        var value = (offset.offset() + " " + offset.metadata()).getBytes(UTF_8);
-                        cluster.publishing()
-                                .publish(
-                                        topic,
-                                        (name, _) ->
-                                                new ProducerRecord<>(
-                                                        name, 0, key(partition), value));
-                    });
+            offsets.forEach((partition, offset) -> {
+                var value = (offset.offset() + " " + offset.metadata()).getBytes(UTF_8);
+                cluster.publishing()
+                        .publish(
+                                topic,
+                                (name, _) -> new ProducerRecord<>(name, 0, key(partition), value));
+            });
         } catch (ServiceException | IllegalArgumentException failure) {
             LOG.log(
                     Level.WARNING,

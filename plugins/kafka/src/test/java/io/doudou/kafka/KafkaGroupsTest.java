@@ -131,10 +131,8 @@ class KafkaGroupsTest {
             for (var text : List.of("b1", "a1", "a2", "a3", "b2", "b3")) {
                 other.send(other.record("orders", 0, text.substring(0, 1), text));
             }
-            eventually(
-                    () ->
-                            handled.contains("b3")
-                                    && server.committed(settings, "orders:billing") > 0);
+            eventually(() ->
+                    handled.contains("b3") && server.committed(settings, "orders:billing") > 0);
             assertThat(server.committed(settings, "orders:billing")).isEqualTo(1);
             slow.countDown();
             eventually(() -> server.committed(settings, "orders:billing") == 6);

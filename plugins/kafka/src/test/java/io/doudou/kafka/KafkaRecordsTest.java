@@ -130,11 +130,10 @@ class KafkaRecordsTest {
         try (var broker = broker(settings)) {
             broker.subscribe(
                     "orders", each -> got.add(each.message()), SubscriptionOptions.defaults());
-            caller.call(
-                    () -> {
-                        broker.publish("orders", Message.of(""));
-                        return true;
-                    });
+            caller.call(() -> {
+                broker.publish("orders", Message.of(""));
+                return true;
+            });
             assertThat(got.take().header("Message-Tombstone")).isEmpty();
         }
     }
@@ -166,11 +165,10 @@ class KafkaRecordsTest {
         var records = new ArrayList<ConsumerRecord<String, String>>();
         try (var consumer = new KafkaConsumer<>(own, text, text)) {
             consumer.assign(List.of(new TopicPartition(topic, 0)));
-            eventually(
-                    () -> {
-                        consumer.poll(Duration.ofSeconds(1)).forEach(records::add);
-                        return !records.isEmpty();
-                    });
+            eventually(() -> {
+                consumer.poll(Duration.ofSeconds(1)).forEach(records::add);
+                return !records.isEmpty();
+            });
         }
         return records.getFirst();
     }

@@ -102,10 +102,8 @@ final class OtherProgram implements AutoCloseable {
         var bytes = new ByteArrayDeserializer();
         var member = new KafkaConsumer<>(own, bytes, bytes);
         member.subscribe(List.of(name(topic)));
-        eventually(
-                () ->
-                        member.poll(Duration.ofMillis(100)).isEmpty()
-                                && !member.assignment().isEmpty());
+        eventually(() ->
+                member.poll(Duration.ofMillis(100)).isEmpty() && !member.assignment().isEmpty());
         return member;
     }
 
@@ -123,11 +121,10 @@ final class OtherProgram implements AutoCloseable {
                             .map(each -> new TopicPartition(each.topic(), each.partition()))
                             .toList());
             consumer.seekToBeginning(consumer.assignment());
-            eventually(
-                    () -> {
-                        consumer.poll(Duration.ofMillis(100)).forEach(records::add);
-                        return records.size() >= count;
-                    });
+            eventually(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+                return records.size() >= count;
+            });
         }
         return records;
     }

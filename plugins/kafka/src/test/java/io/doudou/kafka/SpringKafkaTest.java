@@ -53,10 +53,8 @@ class SpringKafkaTest {
                             billing.list().getFirst().receiver(),
                             SubscriptionOptions.exactQueue("billing").fromBeginning());
 
-            shop.await(
-                    () ->
-                            shop.log().lines().filter(line -> line.startsWith("Received")).count()
-                                    >= 4);
+            shop.await(() ->
+                    shop.log().lines().filter(line -> line.startsWith("Received")).count() >= 4);
             assertThat(shop.log())
                     .contains(
                             "Received Invoice[order=order-1, cents=100] with key order-1 of acme",

@@ -106,12 +106,11 @@ public final class KubernetesRegistry implements Registry {
     private synchronized void checkOwn() {
         awaitedNanos.keySet().removeIf(name -> !found(name).isEmpty());
         var late = new TreeSet<String>();
-        awaitedNanos.forEach(
-                (name, since) -> {
-                    if (ticker.nanos() - since > MISSING_MAX.toNanos()) {
-                        late.add(name);
-                    }
-                });
+        awaitedNanos.forEach((name, since) -> {
+            if (ticker.nanos() - since > MISSING_MAX.toNanos()) {
+                late.add(name);
+            }
+        });
         awaitedNanos.keySet().removeAll(late);
         for (var name : late) {
             LOG.log(
@@ -262,13 +261,12 @@ public final class KubernetesRegistry implements Registry {
     }
 
     private void offer(String name) {
-        watches.forEach(
-                (watched, all) -> {
-                    if (watched.equals(name) || serviceName(watched).equals(name)) {
-                        var now = found(watched);
-                        all.forEach(watch -> watch.offer(now));
-                    }
-                });
+        watches.forEach((watched, all) -> {
+            if (watched.equals(name) || serviceName(watched).equals(name)) {
+                var now = found(watched);
+                all.forEach(watch -> watch.offer(now));
+            }
+        });
     }
 
     /** Deduplicates pods: one may be in two slices while it moves, or for IPv4 and IPv6. */
@@ -281,10 +279,9 @@ public final class KubernetesRegistry implements Registry {
         var byId = new TreeMap<String, Node>();
         all.values().stream()
                 .sorted(Comparator.comparing(Slice::addressType))
-                .flatMap(
-                        slice ->
-                                ports.of(slice, all.values()).stream()
-                                        .flatMap(port -> slice.nodes(port, root).stream()))
+                .flatMap(slice ->
+                        ports.of(slice, all.values()).stream()
+                                .flatMap(port -> slice.nodes(port, root).stream()))
                 .forEach(node -> byId.putIfAbsent(node.id(), node));
         return List.copyOf(byId.values());
     }

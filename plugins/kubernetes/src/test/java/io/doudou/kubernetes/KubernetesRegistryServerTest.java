@@ -131,11 +131,10 @@ class KubernetesRegistryServerTest {
     }
 
     private static void advanceUntil(ManualTicker ticker, BooleanSupplier condition) {
-        eventually(
-                () -> {
-                    ticker.advance(Duration.ofSeconds(1));
-                    return condition.getAsBoolean();
-                });
+        eventually(() -> {
+            ticker.advance(Duration.ofSeconds(1));
+            return condition.getAsBoolean();
+        });
     }
 
     @Test

@@ -33,13 +33,12 @@ final class MessageEncoding {
     static MqttMessage write(Message message) {
         var userProperties = new ArrayList<UserProperty>();
         message.header()
-                .forEach(
-                        (name, header) -> {
-                            var value = written(header);
-                            requireText("the name of a header", name);
-                            requireText("the header " + name, value);
-                            userProperties.add(new UserProperty(name, value));
-                        });
+                .forEach((name, header) -> {
+                    var value = written(header);
+                    requireText("the name of a header", name);
+                    requireText("the header " + name, value);
+                    userProperties.add(new UserProperty(name, value));
+                });
         var properties = new MqttProperties();
         properties.setUserProperties(userProperties);
         message.header(Message.CONTENT_TYPE).ifPresent(properties::setContentType);

@@ -314,15 +314,14 @@ final class RetainedDeadLetters implements DeadLetterStore {
     private static Optional<Message> letter(String topic, Map<String, MqttMessage> stored) {
         return Optional.ofNullable(stored.get(topic))
                 .map(MessageEncoding::read)
-                .flatMap(
-                        first ->
-                                switch (first.header(BODY).orElse("")) {
-                                    case EMPTY -> Optional.of(withBody(first, new byte[0]));
-                                    case SPLIT ->
-                                            Optional.ofNullable(stored.get(topic + REST))
-                                                    .map(rest -> joined(first, rest.getPayload()));
-                                    default -> Optional.of(first);
-                                });
+                .flatMap(first ->
+                        switch (first.header(BODY).orElse("")) {
+                            case EMPTY -> Optional.of(withBody(first, new byte[0]));
+                            case SPLIT ->
+                                    Optional.ofNullable(stored.get(topic + REST))
+                                            .map(rest -> joined(first, rest.getPayload()));
+                            default -> Optional.of(first);
+                        });
     }
 
     private static Message joined(Message first, byte[] rest) {

@@ -58,11 +58,10 @@ class MqttFaultsTest {
             assertThatThrownBy(() -> broker.publish("orders", Message.of("lost")))
                     .isInstanceOf(ServiceException.class);
             server.begin();
-            eventually(
-                    () -> {
-                        publishIfPossible(broker);
-                        return !got.isEmpty();
-                    });
+            eventually(() -> {
+                publishIfPossible(broker);
+                return !got.isEmpty();
+            });
             assertThat(got.take()).isEqualTo("after");
             assertThat(broker.incidents().orElseThrow().gaps())
                     .containsExactly(new Incidents.Gaps("orders", "a", 1, 0));
@@ -121,10 +120,8 @@ class MqttFaultsTest {
                 }
             }
             try (var broker = open(login.with(MqttOptions.PASSWORD, "guessed wrong"))) {
-                assertThatThrownBy(
-                                () ->
-                                        broker.subscribe(
-                                                "orders", _ -> {}, SubscriptionOptions.defaults()))
+                assertThatThrownBy(() ->
+                                broker.subscribe("orders", _ -> {}, SubscriptionOptions.defaults()))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContaining("GDD_MQTT_PASSWORD")
                         .hasMessageNotContaining("guessed wrong");
@@ -196,10 +193,8 @@ class MqttFaultsTest {
     void aWildcardIsRefused() {
         try (var broker =
                 open(Settings.none().with(MqttOptions.ADDRESS, "127.0.0.1:" + FreePort.find()))) {
-            assertThatThrownBy(
-                            () ->
-                                    broker.subscribe(
-                                            "dev/+/temp", _ -> {}, SubscriptionOptions.defaults()))
+            assertThatThrownBy(() ->
+                            broker.subscribe("dev/+/temp", _ -> {}, SubscriptionOptions.defaults()))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContainingAll("dev/+/temp", "wildcards are not supported");
         }

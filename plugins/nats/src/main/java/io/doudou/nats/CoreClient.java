@@ -73,11 +73,8 @@ final class CoreClient implements Carrier {
         var queue =
                 spec.terms()
                         .queue()
-                        .map(
-                                name ->
-                                        spec.terms().isExactName()
-                                                ? exact(name)
-                                                : Subjects.name(name));
+                        .map(name ->
+                                spec.terms().isExactName() ? exact(name) : Subjects.name(name));
         var connection = link.connection();
         var subscription = new CoreSubscription(spec, queue);
         try {

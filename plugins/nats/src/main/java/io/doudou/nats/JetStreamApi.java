@@ -206,12 +206,10 @@ final class JetStreamApi {
                         .data(json.getBytes(UTF_8))
                         .build();
         link.connection();
-        return withRemedy(
-                () ->
-                        isNeeded
-                                ? requests.send(request, timeout)
-                                : requests.sendIfAllowed(request, timeout)
-                                        .orElseThrow(Denied::new));
+        return withRemedy(() ->
+                isNeeded
+                        ? requests.send(request, timeout)
+                        : requests.sendIfAllowed(request, timeout).orElseThrow(Denied::new));
     }
 
     private Message withRemedy(Supplier<Message> request) {

@@ -135,15 +135,14 @@ final class MessageEncoding {
     private static Map<String, String> applicationHeaders(Headers headers) {
         var isEncoded = PERCENT.equals(headers.getFirst(ENCODED));
         var result = new TreeMap<String, String>();
-        headers.forEach(
-                (name, values) -> {
-                    if (!isReserved(name)) {
-                        var value = String.join(", ", values);
-                        result.put(
-                                isEncoded ? decoded(name) : name,
-                                Message.clean(isEncoded ? decoded(value) : value));
-                    }
-                });
+        headers.forEach((name, values) -> {
+            if (!isReserved(name)) {
+                var value = String.join(", ", values);
+                result.put(
+                        isEncoded ? decoded(name) : name,
+                        Message.clean(isEncoded ? decoded(value) : value));
+            }
+        });
         return result;
     }
 

@@ -164,12 +164,11 @@ public final class NatsRegistry implements Registry {
     /** Sends nothing without a connection: all own nodes are announced on the next one. */
     private void announce(String action, Service service) {
         var json = ServiceJson.write(action, service);
-        link.ifConnected(
-                connection -> {
-                    publish(connection, WATCH, responseInbox, json);
-                    link.rights().publishes(WATCH_OLD);
-                    connection.publish(duplicate(WATCH_OLD).data(json).build());
-                });
+        link.ifConnected(connection -> {
+            publish(connection, WATCH, responseInbox, json);
+            link.rights().publishes(WATCH_OLD);
+            connection.publish(duplicate(WATCH_OLD).data(json).build());
+        });
     }
 
     private void sendQuery(Connection connection, String inbox, byte[] query) {
@@ -443,9 +442,8 @@ public final class NatsRegistry implements Registry {
             if (query.action().equals(ServiceJson.LIST)
                     || (query.action().equals(ServiceJson.GET)
                             && query.service().name().equals(service.name()))) {
-                link.ifConnected(
-                        connection ->
-                                publish(connection, to, responseInbox, MicroJson.write(service)));
+                link.ifConnected(connection ->
+                        publish(connection, to, responseInbox, MicroJson.write(service)));
             }
         }
     }
@@ -492,10 +490,8 @@ public final class NatsRegistry implements Registry {
         }
         var now = ticker.nanos();
         followed.values()
-                .removeIf(
-                        each ->
-                                each.watches.isEmpty()
-                                        && now - each.usedNanos >= IDLE_TIMEOUT.toNanos());
+                .removeIf(each ->
+                        each.watches.isEmpty() && now - each.usedNanos >= IDLE_TIMEOUT.toNanos());
         for (var known : followed.values()) {
             if (now - known.nextNanos >= 0) {
                 refresh(connection, known, now);
@@ -512,13 +508,12 @@ public final class NatsRegistry implements Registry {
         if (now - known.nextNanos >= 0) {
             sendQuery(connection, known);
             known.silentInboxes()
-                    .forEach(
-                            inbox ->
-                                    publish(
-                                            connection,
-                                            inbox,
-                                            probeInboxPrefix + lastToken(inbox),
-                                            EMPTY_BODY));
+                    .forEach(inbox ->
+                            publish(
+                                    connection,
+                                    inbox,
+                                    probeInboxPrefix + lastToken(inbox),
+                                    EMPTY_BODY));
         }
     }
 

@@ -132,15 +132,14 @@ final class Rights {
 
     /** Clears the rights that have passed their trial, and repeats denied subscriptions. */
     void review(List<SubjectSubscription> subscriptions) {
-        denials.forEach(
-                (use, denial) -> {
-                    if (denial.triedNanos().isEmpty()) {
-                        renew(use, subscriptions);
-                    } else if (ticker.nanos() - denial.triedNanos().getAsLong() >= TRIAL.toNanos()
-                            && denials.remove(use, denial)) {
-                        incidents.met(denial.need());
-                    }
-                });
+        denials.forEach((use, denial) -> {
+            if (denial.triedNanos().isEmpty()) {
+                renew(use, subscriptions);
+            } else if (ticker.nanos() - denial.triedNanos().getAsLong() >= TRIAL.toNanos()
+                    && denials.remove(use, denial)) {
+                incidents.met(denial.need());
+            }
+        });
     }
 
     private void renew(Use use, List<SubjectSubscription> subscriptions) {

@@ -299,10 +299,8 @@ final class ServerConnection implements AutoCloseable {
     /** Removes an ended subscription. */
     synchronized void forget(SubjectSubscription ended) {
         subscriptions.remove(ended);
-        rights.forgetSubscriptions(
-                subject ->
-                        ended.has(subject)
-                                && subscriptions.stream().noneMatch(each -> each.has(subject)));
+        rights.forgetSubscriptions(subject ->
+                ended.has(subject) && subscriptions.stream().noneMatch(each -> each.has(subject)));
     }
 
     /** A new unique subject for responses. */

@@ -156,12 +156,11 @@ final class ServiceNodes {
             ids.add(service.nodes().getFirst().id());
             add(service, versions);
         }
-        nodes.forEach(
-                (id, seen) -> {
-                    if (!ids.contains(id)) {
-                        add(seen.announced, versions);
-                    }
-                });
+        nodes.forEach((id, seen) -> {
+            if (!ids.contains(id)) {
+                add(seen.announced, versions);
+            }
+        });
         return List.copyOf(versions.values());
     }
 

@@ -421,12 +421,9 @@ class NatsFaultsTest {
     void theErrorWithoutJetStreamSaysHowToEnableIt() {
         server = NatsServer.startWithoutStreams();
         try (var broker = broker(server.settings())) {
-            assertThatThrownBy(
-                            () ->
-                                    broker.subscribe(
-                                            "orders",
-                                            delivery -> {},
-                                            SubscriptionOptions.defaults()))
+            assertThatThrownBy(() ->
+                            broker.subscribe(
+                                    "orders", delivery -> {}, SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("-js", "GDD_NATS_DELIVERY=core");
         }

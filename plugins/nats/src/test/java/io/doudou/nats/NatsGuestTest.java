@@ -412,10 +412,8 @@ class NatsGuestTest {
                 var node = transport(login(current(), "late"));
                 var _ = node.listen("", request -> request)) {
             late.register(USERS);
-            eventually(
-                    () ->
-                            failures(late.workers())
-                                    .contains("publish on the subject micro.nats.watch"));
+            eventually(() ->
+                    failures(late.workers()).contains("publish on the subject micro.nats.watch"));
             eventually(
                     () -> failures(node.workers()).contains("subscribe on the subject doudou.>"));
             lateRights = new String[] {"be in the registry", "make and take calls"};

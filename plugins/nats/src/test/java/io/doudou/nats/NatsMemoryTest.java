@@ -97,11 +97,10 @@ class NatsMemoryTest {
             ALL.forEach(number -> publish(broker, number));
             log.await("dropped");
             isTaking.countDown();
-            eventually(
-                    () -> {
-                        publish(broker, "last");
-                        return taken.contains("last");
-                    });
+            eventually(() -> {
+                publish(broker, "last");
+                return taken.contains("last");
+            });
             assertThat(taken).doesNotContainSequence(ALL).startsWith("0");
         }
     }

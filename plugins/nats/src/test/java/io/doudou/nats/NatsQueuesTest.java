@@ -197,11 +197,10 @@ class NatsQueuesTest {
                         SubscriptionOptions.exactQueue("careless"), "ack_policy",
                         SubscriptionOptions.exactQueue("a.b"), "cannot be a consumer",
                         BILLING.deadLetters("orders.placed"), "is a topic")
-                .forEach(
-                        (options, reason) ->
-                                assertThatThrownBy(() -> received(broker, "orders.placed", options))
-                                        .isInstanceOf(IllegalArgumentException.class)
-                                        .hasMessageContaining(reason));
+                .forEach((options, reason) ->
+                        assertThatThrownBy(() -> received(broker, "orders.placed", options))
+                                .isInstanceOf(IllegalArgumentException.class)
+                                .hasMessageContaining(reason));
         try (var core =
                 broker(server.settings().with(NatsOptions.DELIVERY, NatsOptions.Delivering.CORE))) {
             assertThatThrownBy(() -> received(core, "orders", BILLING.fromBeginning()))

@@ -126,11 +126,10 @@ class NatsRegistryServerTest {
             var other = server.connect();
             // The query waits for this monitor until the connection is known to be broken.
             synchronized (registry) {
-                eventually(
-                        () -> {
-                            other.publish(NatsRegistry.QUERY, "asker", ServiceJson.query("users"));
-                            return isHandlingMessage();
-                        });
+                eventually(() -> {
+                    other.publish(NatsRegistry.QUERY, "asker", ServiceJson.query("users"));
+                    return isHandlingMessage();
+                });
                 other.close();
                 server.kill();
                 eventually(() -> isFailing(registry.workers()));
@@ -212,11 +211,10 @@ class NatsRegistryServerTest {
             var second = new FutureTask<>(registry::list);
             Thread.ofVirtual().start(second);
             assertThat(queries.nextMessage(LONG)).isNotNull();
-            eventually(
-                    () -> {
-                        ticker.advance(Duration.ofSeconds(1));
-                        return first.isDone() && second.isDone();
-                    });
+            eventually(() -> {
+                ticker.advance(Duration.ofSeconds(1));
+                return first.isDone() && second.isDone();
+            });
             assertThat(first.get()).containsExactly("orders", "users");
             assertThat(second.get()).containsExactly("users");
         }

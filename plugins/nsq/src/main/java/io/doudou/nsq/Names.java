@@ -64,12 +64,11 @@ final class Names {
         // A dot in the queue's name could be taken for the end of the topic's.
         var usual =
                 options.queue()
-                        .map(
-                                queue ->
-                                        "dead."
-                                                + topic
-                                                + "."
-                                                + queue.replace("%", "%25").replace(".", "%2E"))
+                        .map(queue ->
+                                "dead."
+                                        + topic
+                                        + "."
+                                        + queue.replace("%", "%25").replace(".", "%2E"))
                         .orElse("dead-alone." + topic);
         return options.deadLetterName().map(name -> exact("topic", name)).orElse(fitted(usual));
     }

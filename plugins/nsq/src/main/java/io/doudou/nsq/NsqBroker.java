@@ -120,20 +120,19 @@ public final class NsqBroker implements Broker {
     /** Publishes to the first suitable server; false if there is none. */
     private boolean send(String topic, byte[] body, Predicate<Nsqd> isSuitable) {
         return context.servers()
-                .offer(
-                        server -> {
-                            if (context.mayCreate() && context.servers().maySwitch()) {
-                                copies.prepare(server, topic, context.servers());
-                            }
-                            var suits = isSuitable.test(server);
-                            if (suits) {
-                                server.publish(
-                                        topic,
-                                        body,
-                                        CallScope.current().remaining(context.ticker(), timeout));
-                            }
-                            return suits;
-                        });
+                .offer(server -> {
+                    if (context.mayCreate() && context.servers().maySwitch()) {
+                        copies.prepare(server, topic, context.servers());
+                    }
+                    var suits = isSuitable.test(server);
+                    if (suits) {
+                        server.publish(
+                                topic,
+                                body,
+                                CallScope.current().remaining(context.ticker(), timeout));
+                    }
+                    return suits;
+                });
     }
 
     @Override

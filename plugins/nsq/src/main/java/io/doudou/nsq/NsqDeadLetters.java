@@ -46,14 +46,13 @@ record NsqDeadLetters(Context context, String topic) implements DeadLetterStore 
     void add(byte[] bytes) {
         var isStored =
                 context.servers()
-                        .offer(
-                                server -> {
-                                    var isReady = hasChannel(server);
-                                    if (isReady) {
-                                        server.publish(topic, bytes, server.dialer().timeout());
-                                    }
-                                    return isReady;
-                                });
+                        .offer(server -> {
+                            var isReady = hasChannel(server);
+                            if (isReady) {
+                                server.publish(topic, bytes, server.dialer().timeout());
+                            }
+                            return isReady;
+                        });
         if (!isStored) {
             throw missing();
         }

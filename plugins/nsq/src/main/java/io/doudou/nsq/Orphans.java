@@ -27,11 +27,10 @@ final class Orphans {
     void sweep() {
         var found = new HashSet<Orphan>();
         try {
-            servers.offer(
-                    server -> {
-                        server.topics().forEach(topic -> sweep(server, topic, found));
-                        return false;
-                    });
+            servers.offer(server -> {
+                server.topics().forEach(topic -> sweep(server, topic, found));
+                return false;
+            });
         } catch (Unreachable away) {
             // The subscriptions report the outage.
         }
@@ -40,15 +39,14 @@ final class Orphans {
 
     private void sweep(Nsqd server, TopicStats topic, Set<Orphan> found) {
         topic.channels()
-                .forEach(
-                        (name, channel) -> {
-                            if (name.startsWith(Names.ALONE) && channel.clients() == 0) {
-                                var orphan = new Orphan(server, topic.name(), name);
-                                found.add(orphan);
-                                if (suspects.contains(orphan)) {
-                                    server.deleteChannel(topic.name(), name);
-                                }
-                            }
-                        });
+                .forEach((name, channel) -> {
+                    if (name.startsWith(Names.ALONE) && channel.clients() == 0) {
+                        var orphan = new Orphan(server, topic.name(), name);
+                        found.add(orphan);
+                        if (suspects.contains(orphan)) {
+                            server.deleteChannel(topic.name(), name);
+                        }
+                    }
+                });
     }
 }

@@ -221,10 +221,8 @@ class NsqServersTest {
                     .hasMessageContaining("keeps no earlier events");
             assertThatThrownBy(() -> broker.publish("orders\nPUB other", Message.of("1")))
                     .hasMessageContaining("choose a name");
-            assertThatThrownBy(
-                            () ->
-                                    broker.publish(
-                                            "orders", Message.of(new byte[Message.BODY_BYTES_MAX])))
+            assertThatThrownBy(() ->
+                            broker.publish("orders", Message.of(new byte[Message.BODY_BYTES_MAX])))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("--max-msg-size");
 
@@ -332,11 +330,10 @@ class NsqServersTest {
             assertThat(server.topics()).anyMatch(topic -> topic.channels().size() == 3);
             orphans.sweep();
             assertThat(server.topics())
-                    .anyMatch(
-                            topic ->
-                                    topic.channels().size() == 2
-                                            && topic.has("billing")
-                                            && !topic.has(Names.ALONE + "crashed"));
+                    .anyMatch(topic ->
+                            topic.channels().size() == 2
+                                    && topic.has("billing")
+                                    && !topic.has(Names.ALONE + "crashed"));
         }
     }
 
@@ -365,13 +362,9 @@ class NsqServersTest {
             assertThat(broker.publishToQueues("orders", Message.of("early")))
                     .isEqualTo(Handover.NO_QUEUE);
             var got = Messaging.receivedSet(broker, "orders", BILLING);
-            database.transaction(
-                    () ->
-                            IntStream.range(0, EVENTS)
-                                    .forEach(
-                                            number ->
-                                                    outbox.publish(
-                                                            "orders", Message.of("" + number))));
+            database.transaction(() ->
+                    IntStream.range(0, EVENTS)
+                            .forEach(number -> outbox.publish("orders", Message.of("" + number))));
 
             eventually(() -> got.size() > EVENTS / 10);
             server.restart();

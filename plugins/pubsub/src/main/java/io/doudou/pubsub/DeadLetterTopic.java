@@ -146,11 +146,10 @@ final class DeadLetterTopic implements DeadLetterStore {
     @Override
     public long count() {
         var count = new AtomicLong();
-        scan(
-                _ -> {
-                    count.incrementAndGet();
-                    return Step.KEEP;
-                });
+        scan(_ -> {
+            count.incrementAndGet();
+            return Step.KEEP;
+        });
         return count.get();
     }
 

@@ -133,13 +133,12 @@ final class MessageEncoding {
     static Message readStored(PubsubMessage stored) {
         var headers = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         headers(stored)
-                .forEach(
-                        (name, value) ->
-                                headers.put(
-                                        name.startsWith(KEPT + GOOGLES)
-                                                ? name.substring(KEPT.length())
-                                                : name,
-                                        value));
+                .forEach((name, value) ->
+                        headers.put(
+                                name.startsWith(KEPT + GOOGLES)
+                                        ? name.substring(KEPT.length())
+                                        : name,
+                                value));
         return Message.of(headers, stored.getData().toByteArray());
     }
 

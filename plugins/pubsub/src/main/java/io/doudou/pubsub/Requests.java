@@ -642,10 +642,9 @@ final class Requests implements AutoCloseable {
 
         private boolean isUnsent() {
             return causes(getCause())
-                    .anyMatch(
-                            each ->
-                                    each instanceof ConnectException
-                                            || each instanceof UnknownHostException);
+                    .anyMatch(each ->
+                            each instanceof ConnectException
+                                    || each instanceof UnknownHostException);
         }
 
         private String message() {

@@ -295,14 +295,12 @@ final class SharedSubscription implements Subscription {
         channel.notifyWhenStateChanged(ConnectivityState.CONNECTING, () -> changed.complete(true));
         var _ =
                 changed.orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS)
-                        .exceptionally(
-                                _ -> {
-                                    streamFailure.fail(
-                                            new Unreachable(
-                                                    owner.requests()
-                                                            .timeoutMessage(names.name(), limit)));
-                                    return false;
-                                });
+                        .exceptionally(_ -> {
+                            streamFailure.fail(
+                                    new Unreachable(
+                                            owner.requests().timeoutMessage(names.name(), limit)));
+                            return false;
+                        });
     }
 
     private static void stop(Subscriber subscriber) {

@@ -135,15 +135,12 @@ final class SubscriptionPosition {
         }
         requests.find(names.name())
                 .map(found -> Duration.ofSeconds(found.getMessageRetentionDuration().getSeconds()))
-                .filter(
-                        kept ->
-                                kept.isPositive()
-                                        && age.compareTo(kept.multipliedBy(9).dividedBy(10)) >= 0)
-                .ifPresent(
-                        kept ->
-                                gap(
-                                        "a message has waited for %s hours, and Pub/Sub deletes each after %s"
-                                                .formatted(age.toHours(), kept.toHours())));
+                .filter(kept ->
+                        kept.isPositive() && age.compareTo(kept.multipliedBy(9).dividedBy(10)) >= 0)
+                .ifPresent(kept ->
+                        gap(
+                                "a message has waited for %s hours, and Pub/Sub deletes each after %s"
+                                        .formatted(age.toHours(), kept.toHours())));
     }
 
     private void gap(String cause) {

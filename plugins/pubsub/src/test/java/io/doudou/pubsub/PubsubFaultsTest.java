@@ -144,11 +144,10 @@ class PubsubFaultsTest {
             ticker.advance(Duration.ofSeconds(1));
             broker.publish("orders", Message.of("last"));
             assertThat(got.poll(30, TimeUnit.SECONDS)).isEqualTo("last");
-            eventually(
-                    () -> {
-                        ticker.advance(Duration.ofSeconds(1));
-                        return !closing.isAlive();
-                    });
+            eventually(() -> {
+                ticker.advance(Duration.ofSeconds(1));
+                return !closing.isAlive();
+            });
         }
     }
 
@@ -369,12 +368,11 @@ class PubsubFaultsTest {
                 var broker = open(server.settings())) {
             broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("old"));
             broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("old").fromBeginning());
-            assertThatThrownBy(
-                            () ->
-                                    broker.subscribe(
-                                            "orders",
-                                            _ -> {},
-                                            SubscriptionOptions.queue("new").fromBeginning()))
+            assertThatThrownBy(() ->
+                            broker.subscribe(
+                                    "orders",
+                                    _ -> {},
+                                    SubscriptionOptions.queue("new").fromBeginning()))
                     .hasMessageContainingAll("orders+new", "denies permission");
         }
     }
@@ -477,10 +475,8 @@ class PubsubFaultsTest {
     void aRefusedLoginIsNamed() throws Exception {
         try (var server = PubsubServer.start("CreateSubscription=16", "Publish=16");
                 var broker = open(server.settings())) {
-            assertThatThrownBy(
-                            () ->
-                                    broker.subscribe(
-                                            "orders", _ -> {}, SubscriptionOptions.defaults()))
+            assertThatThrownBy(() ->
+                            broker.subscribe("orders", _ -> {}, SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("GDD_PUBSUB_CREDENTIALS");
             assertThatThrownBy(() -> broker.publish("orders", Message.of("1")))
@@ -494,10 +490,8 @@ class PubsubFaultsTest {
     void aPermissionErrorNamesTheResource() throws Exception {
         try (var server = PubsubServer.start("CreateTopic=7");
                 var broker = open(server.settings())) {
-            assertThatThrownBy(
-                            () ->
-                                    broker.subscribe(
-                                            "orders", _ -> {}, SubscriptionOptions.defaults()))
+            assertThatThrownBy(() ->
+                            broker.subscribe("orders", _ -> {}, SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("projects/doudou/topics/orders", "denies permission");
         }

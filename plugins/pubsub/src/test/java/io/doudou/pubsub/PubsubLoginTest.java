@@ -141,10 +141,8 @@ class PubsubLoginTest {
         proxy.refuse(
                 Status.PERMISSION_DENIED, "CreateSubscription", "StreamingPull", "Acknowledge");
         try (var broker = open(settings)) {
-            assertThatThrownBy(
-                            () ->
-                                    broker.subscribe(
-                                            "orders", _ -> {}, SubscriptionOptions.queue("a")))
+            assertThatThrownBy(() ->
+                            broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("a")))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("subscriptions/orders+a", "denies permission");
         }
@@ -295,10 +293,8 @@ class PubsubLoginTest {
 
     private static void assertRefused(Settings wrong, String... reason) {
         try (var broker = open(wrong)) {
-            assertThatThrownBy(
-                            () ->
-                                    broker.subscribe(
-                                            "orders", _ -> {}, SubscriptionOptions.defaults()))
+            assertThatThrownBy(() ->
+                            broker.subscribe("orders", _ -> {}, SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll(reason);
             assertThatThrownBy(() -> broker.publish("orders", Message.of("1")))

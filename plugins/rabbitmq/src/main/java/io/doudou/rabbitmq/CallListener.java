@@ -97,11 +97,10 @@ final class CallListener implements Transport.Arrivals {
     private void receive() throws IOException {
         var opened = server.channel();
         var ended = new CountDownLatch(1);
-        opened.addShutdownListener(
-                _ -> {
-                    ended.countDown();
-                    wake();
-                });
+        opened.addShutdownListener(_ -> {
+            ended.countDown();
+            wake();
+        });
         opened.queueDeclare(address, false, true, true, null);
         topology.bindToCalls(address);
         synchronized (this) {

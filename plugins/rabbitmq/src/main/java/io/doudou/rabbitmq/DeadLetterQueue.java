@@ -48,12 +48,11 @@ final class DeadLetterQueue implements DeadLetterStore {
             // A store without its queue would mean to other members that the queue was lost.
             throw new Unreachable(this + " waits for the queue " + source.name());
         }
-        translated(
-                () -> {
-                    if (!source.isPrivate() || !tryExchanges(() -> {})) {
-                        route = create();
-                    }
-                });
+        translated(() -> {
+            if (!source.isPrivate() || !tryExchanges(() -> {})) {
+                route = create();
+            }
+        });
     }
 
     private Route create() throws IOException {
@@ -114,18 +113,17 @@ final class DeadLetterQueue implements DeadLetterStore {
         var headers = new HashMap<>(MessageEncoding.headers(properties));
         headers.put(DeadLetterExchanges.STORE, name);
         var addressed = properties.builder().headers(headers).build();
-        translated(
-                () -> {
-                    var known = route;
-                    var to = known == null ? create() : known;
-                    try {
-                        broker.send(name, new Publication(to, true, addressed, body));
-                        route = to;
-                    } catch (ServiceException maybeDeleted) {
-                        route = null;
-                        throw maybeDeleted;
-                    }
-                });
+        translated(() -> {
+            var known = route;
+            var to = known == null ? create() : known;
+            try {
+                broker.send(name, new Publication(to, true, addressed, body));
+                route = to;
+            } catch (ServiceException maybeDeleted) {
+                route = null;
+                throw maybeDeleted;
+            }
+        });
     }
 
     @Override

@@ -38,9 +38,8 @@ final class FieldJson {
             case null -> null;
             case Map<?, ?> table -> {
                 var members = new TreeMap<String, @Nullable Object>();
-                table.forEach(
-                        (name, value) ->
-                                members.put(String.valueOf(name), plain(value, depth + 1)));
+                table.forEach((name, value) ->
+                        members.put(String.valueOf(name), plain(value, depth + 1)));
                 yield members;
             }
             case List<?> list -> {

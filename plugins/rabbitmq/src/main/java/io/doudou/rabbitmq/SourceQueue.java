@@ -179,10 +179,8 @@ final class SourceQueue {
         var isMissing = (isPrivate() && presence == Presence.UNKNOWN) || topology.lacksQueue(name);
         if (isMissing) {
             presence = Presence.MISSING;
-            loss.ifPresent(
-                    cause ->
-                            broker.reports()
-                                    .gap(topic, options.queue(), OptionalLong.empty(), cause));
+            loss.ifPresent(cause ->
+                    broker.reports().gap(topic, options.queue(), OptionalLong.empty(), cause));
         }
         return isMissing;
     }

@@ -152,10 +152,8 @@ final class Topology {
                 "programs of go-micro cannot call this node",
                 () -> {
                     createExchange();
-                    request(
-                            channel ->
-                                    channel.queueBind(
-                                            address, exchange, Names.routingKey(address)));
+                    request(channel ->
+                            channel.queueBind(address, exchange, Names.routingKey(address)));
                 });
     }
 

@@ -175,10 +175,8 @@ class RabbitmqBrokerContractTest extends BrokerContract
     @Test
     void aGuestRefusesASubscriptionWithoutAQueue() {
         try (var broker = openWithoutCreating()) {
-            assertThatThrownBy(
-                            () ->
-                                    broker.subscribe(
-                                            "orders", _ -> {}, SubscriptionOptions.defaults()))
+            assertThatThrownBy(() ->
+                            broker.subscribe("orders", _ -> {}, SubscriptionOptions.defaults()))
                     .hasMessageContainingAll("GDD_BROKER_CREATE", "name a queue");
         }
     }

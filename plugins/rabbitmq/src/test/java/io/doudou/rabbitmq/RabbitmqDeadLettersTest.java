@@ -121,14 +121,13 @@ class RabbitmqDeadLettersTest extends WithOtherProgram {
     /** Takes and returns the only message of a queue until the server gives it up. */
     private void exceedDeliveryLimit(String queue) throws IOException {
         for (int i = 0; i <= 20; i++) {
-            eventually(
-                    () -> {
-                        var next = other.basicGet(queue, false);
-                        if (next != null) {
-                            other.basicReject(next.getEnvelope().getDeliveryTag(), true);
-                        }
-                        return next != null;
-                    });
+            eventually(() -> {
+                var next = other.basicGet(queue, false);
+                if (next != null) {
+                    other.basicReject(next.getEnvelope().getDeliveryTag(), true);
+                }
+                return next != null;
+            });
         }
     }
 

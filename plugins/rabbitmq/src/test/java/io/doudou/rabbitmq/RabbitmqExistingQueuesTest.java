@@ -211,19 +211,14 @@ class RabbitmqExistingQueuesTest extends WithOtherProgram {
         assertThatThrownBy(() -> received(broker, "orders", billing.fromBeginning()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("remove the start");
-        assertThatThrownBy(
-                        () ->
-                                received(
-                                        broker,
-                                        "orders",
-                                        SubscriptionOptions.exactQueue("q".repeat(256))))
+        assertThatThrownBy(() ->
+                        received(broker, "orders", SubscriptionOptions.exactQueue("q".repeat(256))))
                 .hasMessageContaining("255 bytes");
-        assertThatThrownBy(
-                        () ->
-                                received(
-                                        broker,
-                                        "orders",
-                                        SubscriptionOptions.exactQueue("q").deadLetters("q")))
+        assertThatThrownBy(() ->
+                        received(
+                                broker,
+                                "orders",
+                                SubscriptionOptions.exactQueue("q").deadLetters("q")))
                 .hasMessageContaining("its own dead letters");
     }
 }

@@ -176,11 +176,10 @@ class RabbitmqOutageTest {
             eventually(() -> got.contains("before"));
             var queue = settings.get(RabbitmqOptions.EXCHANGE) + ":orders:billing";
             other.createChannel().queueDelete(queue);
-            eventually(
-                    () -> {
-                        broker.publish("orders", Message.of("after"));
-                        return got.contains("after");
-                    });
+            eventually(() -> {
+                broker.publish("orders", Message.of("after"));
+                return got.contains("after");
+            });
             assertThat(broker.incidents().orElseThrow().gaps())
                     .containsExactly(new Incidents.Gaps("orders", "billing", 1, 0));
         }
@@ -201,11 +200,10 @@ class RabbitmqOutageTest {
 
     @Test
     void noMessageIsLostAfterTheServerHasLostEverything() throws Exception {
-        noneIsLostAfter(
-                () -> {
-                    server.killAndWipe();
-                    server.begin();
-                });
+        noneIsLostAfter(() -> {
+            server.killAndWipe();
+            server.begin();
+        });
     }
 
     @Test
@@ -253,11 +251,10 @@ class RabbitmqOutageTest {
             var got = receivedSet(broker, "orders", SubscriptionOptions.defaults());
             server.changePassword("clerk", "another");
             // The server lists a connection some time after it was opened.
-            eventually(
-                    () -> {
-                        server.closeConnections("clerk");
-                        return broker.workers().toString().contains("GDD_RABBITMQ_PASSWORD");
-                    });
+            eventually(() -> {
+                server.closeConnections("clerk");
+                return broker.workers().toString().contains("GDD_RABBITMQ_PASSWORD");
+            });
             publisher.publish("orders", Message.of("meanwhile"));
             server.changePassword("clerk", "right");
             eventually(() -> got.contains("meanwhile"));

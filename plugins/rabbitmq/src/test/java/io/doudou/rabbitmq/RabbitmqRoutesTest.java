@@ -85,11 +85,10 @@ class RabbitmqRoutesTest extends WithOtherProgram {
         var got = received(broker, "orders", SubscriptionOptions.queue("billing"));
         assertThat(broker.workers().toString()).contains("no exchange '" + shop);
         other.exchangeDeclare(shop, "fanout", true);
-        eventually(
-                () -> {
-                    send(shop, "", List.of("1"));
-                    return got.contains("1");
-                });
+        eventually(() -> {
+            send(shop, "", List.of("1"));
+            return got.contains("1");
+        });
     }
 
     /** Programs of the first release and of go-micro look for them in the shared exchange. */

@@ -47,10 +47,8 @@ class SpringRabbitmqTest extends WithOtherProgram {
                     billing.list().getFirst().receiver(),
                     SubscriptionOptions.exactQueue("billing.orders"));
 
-            shop.await(
-                    () ->
-                            shop.log().lines().filter(line -> line.startsWith("Received")).count()
-                                    >= 3);
+            shop.await(() ->
+                    shop.log().lines().filter(line -> line.startsWith("Received")).count() >= 3);
             assertThat(shop.log())
                     .contains(
                             "Received Invoice[order=order-1, cents=100] with key invoice.sent",

@@ -53,17 +53,16 @@ public final class JdbcDriver implements Driver {
 
     @Override
     public String start(String name, String url) {
-        return use(
-                connection -> {
-                    for (int i = 0; i < NAMES_MAX; i++) {
-                        var time = LocalDateTime.ofInstant(ticker.now(), ZoneId.systemDefault());
-                        var unique = UniqueName.of(name, time);
-                        if (tryInsert(connection, unique, url)) {
-                            return unique;
-                        }
-                    }
-                    throw new SQLException("all names that were tried for " + name + " are taken");
-                });
+        return use(connection -> {
+            for (int i = 0; i < NAMES_MAX; i++) {
+                var time = LocalDateTime.ofInstant(ticker.now(), ZoneId.systemDefault());
+                var unique = UniqueName.of(name, time);
+                if (tryInsert(connection, unique, url)) {
+                    return unique;
+                }
+            }
+            throw new SQLException("all names that were tried for " + name + " are taken");
+        });
     }
 
     private static boolean tryInsert(Connection connection, String unique, String url)
@@ -81,29 +80,26 @@ public final class JdbcDriver implements Driver {
 
     @Override
     public Map<String, String> get() {
-        return use(
-                connection -> {
-                    var list = new HashMap<String, String>();
-                    try (var query = connection.prepareStatement("select name, url from gosd");
-                            var rows = query.executeQuery()) {
-                        while (rows.next()) {
-                            list.put(rows.getString(1), rows.getString(2));
-                        }
-                    }
-                    return list;
-                });
+        return use(connection -> {
+            var list = new HashMap<String, String>();
+            try (var query = connection.prepareStatement("select name, url from gosd");
+                    var rows = query.executeQuery()) {
+                while (rows.next()) {
+                    list.put(rows.getString(1), rows.getString(2));
+                }
+            }
+            return list;
+        });
     }
 
     @Override
     public void delete(String uniqueName) {
-        use(
-                connection -> {
-                    try (var delete =
-                            connection.prepareStatement("delete from gosd where name = ?")) {
-                        delete.setString(1, uniqueName);
-                        return delete.executeUpdate();
-                    }
-                });
+        use(connection -> {
+            try (var delete = connection.prepareStatement("delete from gosd where name = ?")) {
+                delete.setString(1, uniqueName);
+                return delete.executeUpdate();
+            }
+        });
     }
 
     /**

@@ -36,12 +36,8 @@ record AbandonedQueue(
     @Override
     public long backlog() {
         return stream.backlog(member())
-                .orElseGet(
-                        () ->
-                                exists()
-                                        ? redis.execute(Command.of("XLEN", stream.stream()))
-                                                .number()
-                                        : 0);
+                .orElseGet(() ->
+                        exists() ? redis.execute(Command.of("XLEN", stream.stream())).number() : 0);
     }
 
     private boolean exists() {

@@ -84,11 +84,8 @@ final class AbandonedQueues {
             var found = new LinkedHashMap<String, AbandonedQueue>();
             for (var topic : topics) {
                 of(topic)
-                        .forEach(
-                                it ->
-                                        found.put(
-                                                it.problem(),
-                                                lastFound.getOrDefault(it.problem(), it)));
+                        .forEach(it ->
+                                found.put(it.problem(), lastFound.getOrDefault(it.problem(), it)));
             }
             report(found.values().stream().filter(lastFound::containsValue).toList());
             lastFound = found;
@@ -134,10 +131,9 @@ final class AbandonedQueues {
         }
         try {
             return stream.unservedQueues().stream()
-                    .filter(
-                            it ->
-                                    ownTopics.contains(topic)
-                                            || ownQueues.contains(it.queue().orElseThrow()))
+                    .filter(it ->
+                            ownTopics.contains(topic)
+                                    || ownQueues.contains(it.queue().orElseThrow()))
                     .map(queue -> new AbandonedQueue(redis, stream, topic, queue, ticker.now()))
                     .filter(queue -> queue.backlog() > 0)
                     .toList();

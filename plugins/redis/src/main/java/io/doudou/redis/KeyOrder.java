@@ -38,19 +38,14 @@ final class KeyOrder {
         }
         refresh(waiting.getLast().id());
         var first = new HashMap<String, EntryId>();
-        keys.forEach(
-                (id, key) ->
-                        key.ifPresent(
-                                name ->
-                                        first.merge(
-                                                name, id, (a, b) -> a.compareTo(b) < 0 ? a : b)));
+        keys.forEach((id, key) ->
+                key.ifPresent(name -> first.merge(name, id, (a, b) -> a.compareTo(b) < 0 ? a : b)));
         return waiting.stream()
-                .filter(
-                        each ->
-                                each.key()
-                                        .map(first::get)
-                                        .filter(id -> id.compareTo(each.id()) < 0)
-                                        .isEmpty())
+                .filter(each ->
+                        each.key()
+                                .map(first::get)
+                                .filter(id -> id.compareTo(each.id()) < 0)
+                                .isEmpty())
                 .toList();
     }
 

@@ -43,10 +43,9 @@ final class MessageEncoding {
      */
     static Optional<Message> read(StreamMessage entry, boolean isForeign) {
         var message = isForeign ? decode(entry).or(() -> asJson(entry)) : read(entry);
-        return message.map(
-                each ->
-                        each.withOffset(0, entry.id().toString())
-                                .withTime(Instant.ofEpochMilli(entry.id().millis())));
+        return message.map(each ->
+                each.withOffset(0, entry.id().toString())
+                        .withTime(Instant.ofEpochMilli(entry.id().millis())));
     }
 
     /** Decodes an entry of a stream that only Doudou writes, in any release. */

@@ -108,11 +108,10 @@ final class RedisSubscription implements Subscription {
                         .create("redis-subscription-" + topic, this::work)
                         .atEnd(this::end);
         this.reception = new Reception(topic, worker, ticker);
-        dispatcher.whenUnreadable(
-                _ -> {
-                    hasUnreadable.set(true);
-                    return Dispatcher.Unreadable.RETURN;
-                });
+        dispatcher.whenUnreadable(_ -> {
+            hasUnreadable.set(true);
+            return Dispatcher.Unreadable.RETURN;
+        });
     }
 
     @Override

@@ -80,18 +80,16 @@ final class RegistryUpdates {
     }
 
     private void change(Map<NodeKey, Service> before, Map<NodeKey, Service> after) {
-        before.forEach(
-                (key, service) -> {
-                    if (!after.containsKey(key)) {
-                        view.deregister(service);
-                    }
-                });
-        after.forEach(
-                (key, service) -> {
-                    if (!service.equals(before.get(key))) {
-                        view.register(service);
-                    }
-                });
+        before.forEach((key, service) -> {
+            if (!after.containsKey(key)) {
+                view.deregister(service);
+            }
+        });
+        after.forEach((key, service) -> {
+            if (!service.equals(before.get(key))) {
+                view.register(service);
+            }
+        });
     }
 
     /** The service of an entry. A program of gosd has no details; its unique name is its id. */

@@ -232,9 +232,8 @@ class GosdTest {
         for (int i = 0; i < 100_000; i++) {
             own.merge(gosd.iterateServiceRoute("provider"), 1L, Long::sum);
         }
-        own.forEach(
-                (url, count) ->
-                        counts.computeIfAbsent(url, key -> new AtomicLong()).addAndGet(count));
+        own.forEach((url, count) ->
+                counts.computeIfAbsent(url, key -> new AtomicLong()).addAndGet(count));
         done.countDown();
     }
 

@@ -291,16 +291,15 @@ class BrokerOutageTest {
             var scope = CallScope.NONE.within(Duration.ofMillis(300), Ticker.system());
             try (var publishers = Executors.newVirtualThreadPerTaskExecutor()) {
                 for (int i = 0; i < 300; i++) {
-                    publishers.execute(
-                            () -> {
-                                try {
-                                    scope.call(() -> publish(here));
-                                } catch (Unreachable notStored) {
-                                    refused.incrementAndGet();
-                                } catch (ServiceException unknown) {
-                                    // Redis has the request.
-                                }
-                            });
+                    publishers.execute(() -> {
+                        try {
+                            scope.call(() -> publish(here));
+                        } catch (Unreachable notStored) {
+                            refused.incrementAndGet();
+                        } catch (ServiceException unknown) {
+                            // Redis has the request.
+                        }
+                    });
                 }
             }
             server.execute("CLIENT", "UNPAUSE");

@@ -47,11 +47,10 @@ class ClusterTest {
             var replica = cluster.addNode();
             eventually(() -> replica.executeHere("CLUSTER", "SLOTS").list().size() == 3);
             replica.executeHere("CLUSTER", "REPLICATE", id(target));
-            eventually(
-                    () ->
-                            replica.executeHere("INFO", "replication")
-                                    .text()
-                                    .contains("master_link_status:up"));
+            eventually(() ->
+                    replica.executeHere("INFO", "replication")
+                            .text()
+                            .contains("master_link_status:up"));
             var got = Messaging.receivedSet(broker, "orders", SubscriptionOptions.queue("billing"));
 
             publish(database, outbox, 0);
@@ -62,11 +61,8 @@ class ClusterTest {
             eventually(() -> got.size() > EVENTS / 2);
             replica.executeHere("CLUSTER", "FAILOVER");
 
-            eventually(
-                    () ->
-                            replica.executeHere("INFO", "replication")
-                                    .text()
-                                    .contains("role:master"));
+            eventually(() ->
+                    replica.executeHere("INFO", "replication").text().contains("role:master"));
             eventually(Duration.ofMinutes(2), () -> got.size() == EVENTS);
             assertThat(replica.executeHere("EXISTS", STREAM).number()).isOne();
             assertThat(broker.incidents().orElseThrow().gaps()).isEmpty();
@@ -74,12 +70,9 @@ class ClusterTest {
     }
 
     private static void publish(Database database, Outbox outbox, int first) {
-        database.transaction(
-                () ->
-                        IntStream.range(first, first + EVENTS / 2)
-                                .forEach(
-                                        number ->
-                                                outbox.publish("orders", Message.of("" + number))));
+        database.transaction(() ->
+                IntStream.range(first, first + EVENTS / 2)
+                        .forEach(number -> outbox.publish("orders", Message.of("" + number))));
     }
 
     /**
@@ -127,13 +120,12 @@ class ClusterTest {
                     .hasMessageContaining("only the database 0");
 
             cluster.nodes()
-                    .forEach(
-                            it ->
-                                    it.executeHere(
-                                            "CONFIG",
-                                            "SET",
-                                            "cluster-preferred-endpoint-type",
-                                            "unknown-endpoint"));
+                    .forEach(it ->
+                            it.executeHere(
+                                    "CONFIG",
+                                    "SET",
+                                    "cluster-preferred-endpoint-type",
+                                    "unknown-endpoint"));
             try (var nameless = open(cluster.settings())) {
                 assertThatThrownBy(() -> nameless.publish("orders", Message.of("1")))
                         .isInstanceOf(Unreachable.class)

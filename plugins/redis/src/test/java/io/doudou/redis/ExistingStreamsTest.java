@@ -150,12 +150,8 @@ class ExistingStreamsTest {
     @Test
     void namesThatWouldLoseMessagesAreRefused() {
         try (var broker = broker(foreign(), 1)) {
-            assertThatThrownBy(
-                            () ->
-                                    received(
-                                            broker,
-                                            "orders",
-                                            SubscriptionOptions.exactQueue("alone:a")))
+            assertThatThrownBy(() ->
+                            received(broker, "orders", SubscriptionOptions.exactQueue("alone:a")))
                     .hasMessageContaining("temporary");
             assertThatThrownBy(() -> received(broker, "orders", BILLING.deadLetters("shop:orders")))
                     .hasMessageContaining("is a topic");

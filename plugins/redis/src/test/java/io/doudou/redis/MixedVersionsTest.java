@@ -83,11 +83,10 @@ class MixedVersionsTest {
                     .map(it -> it.topic() + "/" + it.queue().orElseThrow() + " " + it.backlog())
                     .containsExactly("old-orders/billing 1", "orders/billing 1");
             assertThat(broker.workers())
-                    .anyMatch(
-                            it ->
-                                    it.lastFailure()
-                                            .orElse("")
-                                            .contains("old-orders wait in the queue billing"));
+                    .anyMatch(it ->
+                            it.lastFailure()
+                                    .orElse("")
+                                    .contains("old-orders wait in the queue billing"));
 
             broker.abandonedQueues().forEach(StoredQueue::forget);
             eventually(() -> broker.abandonedQueues().isEmpty());

@@ -187,11 +187,10 @@ class RedisOutageTest {
                             .with(PluginOptions.REGISTER_INTERVAL, Duration.ofMillis(300));
             own.execute("HSET", "gosd", "users-20160315122936.6", "http://127.0.0.1:2");
             // Repeated if the short lease ends before the entries are counted.
-            eventually(
-                    () -> {
-                        leaveEntry(settings, "users-20160315122936.5", "http://127.0.0.1:1");
-                        return own.entries() == 2;
-                    });
+            eventually(() -> {
+                leaveEntry(settings, "users-20160315122936.5", "http://127.0.0.1:1");
+                return own.entries() == 2;
+            });
             try (var here = registry(settings.with(RedisOptions.REFRESH, SECOND), 1)) {
                 eventually(
                         limit(RECOVERY_MAX),

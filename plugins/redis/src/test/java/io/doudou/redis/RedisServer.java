@@ -117,10 +117,9 @@ public final class RedisServer implements AutoCloseable {
     }
 
     private void awaitCluster() {
-        eventually(
-                () ->
-                        executeOnEach("CLUSTER", "INFO").stream()
-                                .allMatch(it -> it.text().contains("cluster_state:ok")));
+        eventually(() ->
+                executeOnEach("CLUSTER", "INFO").stream()
+                        .allMatch(it -> it.text().contains("cluster_state:ok")));
     }
 
     private List<Reply> executeOnEach(String... arguments) {

@@ -169,12 +169,9 @@ class RefusalsTest {
             assertThatThrownBy(() -> broker.publish("orders", Message.of("1")))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("WRONGTYPE");
-            assertThatThrownBy(
-                            () ->
-                                    broker.subscribe(
-                                            "orders",
-                                            delivery -> {},
-                                            SubscriptionOptions.defaults()))
+            assertThatThrownBy(() ->
+                            broker.subscribe(
+                                    "orders", delivery -> {}, SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("WRONGTYPE");
         }

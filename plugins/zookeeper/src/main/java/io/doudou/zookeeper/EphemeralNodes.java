@@ -74,18 +74,17 @@ final class EphemeralNodes implements RenewedNodes.Store {
 
     /** ZooKeeper removes the parent some time after its last node. */
     private void create(String path, byte[] value) {
-        session.send(
-                client -> {
-                    try {
-                        return client.create()
-                                .creatingParentContainersIfNeeded()
-                                .withMode(CreateMode.EPHEMERAL)
-                                .forPath(path, value);
-                    } catch (KeeperException.NodeExistsException repeated) {
-                        // The first attempt had succeeded, and its response was lost.
-                        return client.setData().forPath(path, value);
-                    }
-                });
+        session.send(client -> {
+            try {
+                return client.create()
+                        .creatingParentContainersIfNeeded()
+                        .withMode(CreateMode.EPHEMERAL)
+                        .forPath(path, value);
+            } catch (KeeperException.NodeExistsException repeated) {
+                // The first attempt had succeeded, and its response was lost.
+                return client.setData().forPath(path, value);
+            }
+        });
     }
 
     @Override

@@ -123,12 +123,11 @@ class ZooKeeperFaultsTest {
             other.send(client -> client.create().creatingParentsIfNeeded().forPath(path, at(4000)));
             seen(watch, 1);
 
-            other.send(
-                    client -> {
-                        var delete = client.transactionOp().delete().forPath(path);
-                        var create = client.transactionOp().create().forPath(path, at(4001));
-                        return client.transaction().forOperations(delete, create);
-                    });
+            other.send(client -> {
+                var delete = client.transactionOp().delete().forPath(path);
+                var create = client.transactionOp().create().forPath(path, at(4001));
+                return client.transaction().forOperations(delete, create);
+            });
             seen(watch, found -> found.toString().contains(":4001"));
 
             other.send(client -> client.setData().forPath(path, at(4002)));
@@ -177,10 +176,8 @@ class ZooKeeperFaultsTest {
                 registry.register(service("a"));
                 seen(watch, 1);
                 assertThat(
-                                operator.send(
-                                        client ->
-                                                client.getData()
-                                                        .forPath("/prod/micro-registry/users/a")))
+                                operator.send(client ->
+                                        client.getData().forPath("/prod/micro-registry/users/a")))
                         .isPresent();
                 registry.deregister(service("a"));
                 seen(watch, 0);
@@ -193,12 +190,11 @@ class ZooKeeperFaultsTest {
     private static void createUsersForShop(Session operator) throws Exception {
         var shop = new Id("digest", DigestAuthenticationProvider.generateDigest("shop:secret"));
         var cdr = Arrays.asList(new ACL(Perms.CREATE | Perms.DELETE | Perms.READ, shop));
-        operator.send(
-                client ->
-                        client.create()
-                                .creatingParentsIfNeeded()
-                                .withACL(cdr)
-                                .forPath("/prod/micro-registry/users"));
+        operator.send(client ->
+                client.create()
+                        .creatingParentsIfNeeded()
+                        .withACL(cdr)
+                        .forPath("/prod/micro-registry/users"));
         var read = Arrays.asList(new ACL(Perms.READ, new Id("world", "anyone")));
         for (var path : List.of("/prod", "/prod/micro-registry")) {
             operator.send(client -> client.setACL().withACL(read).forPath(path));

@@ -55,10 +55,8 @@ class ZooKeeperOutageTest {
                 try (var registry = open(login(server, "secret"))) {
                     registry.register(service("a"));
                     server.begin();
-                    eventually(
-                            () ->
-                                    lastFailures(registry.workers())
-                                            .contains("GDD_ZOOKEEPER_PASSWORD"));
+                    eventually(() ->
+                            lastFailures(registry.workers()).contains("GDD_ZOOKEEPER_PASSWORD"));
                     eventually(() -> isOpenedToAll(admin));
                     eventually(() -> count(registry) == 1);
                 }

@@ -28,32 +28,30 @@ class BsonContractTest extends CodecContract {
 
     @Override
     protected byte[] nested(int depth) {
-        return written(
-                out -> {
-                    for (int i = 0; i < depth; i++) {
-                        out.writeStartDocument();
-                        out.writeStartArray("children");
-                    }
-                    for (int i = 0; i < depth; i++) {
-                        out.writeEndArray();
-                        out.writeEndDocument();
-                    }
-                });
+        return written(out -> {
+            for (int i = 0; i < depth; i++) {
+                out.writeStartDocument();
+                out.writeStartArray("children");
+            }
+            for (int i = 0; i < depth; i++) {
+                out.writeEndArray();
+                out.writeEndDocument();
+            }
+        });
     }
 
     @Override
     protected byte[] emptyMembers(int count) {
-        return written(
-                out -> {
-                    out.writeStartDocument();
-                    out.writeStartArray("all");
-                    for (int i = 0; i < count; i++) {
-                        out.writeStartDocument();
-                        out.writeEndDocument();
-                    }
-                    out.writeEndArray();
-                    out.writeEndDocument();
-                });
+        return written(out -> {
+            out.writeStartDocument();
+            out.writeStartArray("all");
+            for (int i = 0; i < count; i++) {
+                out.writeStartDocument();
+                out.writeEndDocument();
+            }
+            out.writeEndArray();
+            out.writeEndDocument();
+        });
     }
 
     private static byte[] written(Consumer<BsonBinaryWriter> message) {
@@ -89,12 +87,11 @@ class BsonContractTest extends CodecContract {
     void goStringsAsBytesUnderCapitalizedNamesAreRead() {
         var text = new BsonBinary("John".getBytes(StandardCharsets.UTF_8));
         var bytes =
-                written(
-                        out -> {
-                            out.writeStartDocument();
-                            out.writeBinaryData("Name", text);
-                            out.writeEndDocument();
-                        });
+                written(out -> {
+                    out.writeStartDocument();
+                    out.writeBinaryData("Name", text);
+                    out.writeEndDocument();
+                });
 
         var shape = request("ONE STRING name");
         assertThat(codec().toJson(shape, bytes)).isEqualTo(json());

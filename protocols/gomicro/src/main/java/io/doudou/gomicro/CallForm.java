@@ -38,10 +38,8 @@ enum CallForm {
             var form = MessageForm.of(BsonEnvelope.CONTENT_TYPE, codecs);
             return BsonEnvelope.of(type, body)
                     .filter(_ -> form.isPresent())
-                    .map(
-                            each ->
-                                    new DecodedCall(
-                                            procedure, each.message(), each.header(), form.get()));
+                    .map(each ->
+                            new DecodedCall(procedure, each.message(), each.header(), form.get()));
         }
 
         @Override

@@ -84,18 +84,17 @@ final class GrpcHealth {
     /** The status now, and again after each change. An unknown service stays unknown. */
     Source<byte[]> watch(Source<byte[]> requests) {
         var isKnown = isKnown(service(requests));
-        return Source.from(
-                sink -> {
-                    var last = "";
-                    while (true) {
-                        var status = isKnown ? status() : SERVICE_UNKNOWN;
-                        if (!status.equals(last)) {
-                            sink.put(response(status));
-                        }
-                        last = status;
-                        application.ticker().sleep(WATCH_INTERVAL);
-                    }
-                });
+        return Source.from(sink -> {
+            var last = "";
+            while (true) {
+                var status = isKnown ? status() : SERVICE_UNKNOWN;
+                if (!status.equals(last)) {
+                    sink.put(response(status));
+                }
+                last = status;
+                application.ticker().sleep(WATCH_INTERVAL);
+            }
+        });
     }
 
     private String status() {

@@ -85,11 +85,10 @@ class GrpcClientTest {
         var protocols = new LinkedBlockingQueue<Request.Protocol>();
         var application =
                 opened.add(Local.application(settings))
-                        .filter(
-                                (request, next) -> {
-                                    protocols.add(request.protocol());
-                                    return next.handle(request);
-                                })
+                        .filter((request, next) -> {
+                            protocols.add(request.protocol());
+                            return next.handle(request);
+                        })
                         .serve(GrpcGreeter.routes())
                         .start();
         var client = application.client("greeter", Selection.ANY);

@@ -73,14 +73,13 @@ class GrpcResponseTest {
         var response = GrpcResponse.current().addHeader("x-depot", "north");
         var code = code(request);
         Source<Map<String, String>> stops =
-                Source.from(
-                        sink -> {
-                            sink.put(Map.of());
-                            mayEnd.await();
-                            assertThatThrownBy(() -> response.addHeader("x-late", "1"))
-                                    .hasMessageContaining("too late");
-                            end(response, code);
-                        });
+                Source.from(sink -> {
+                    sink.put(Map.of());
+                    mayEnd.await();
+                    assertThatThrownBy(() -> response.addHeader("x-late", "1"))
+                            .hasMessageContaining("too late");
+                    end(response, code);
+                });
         return Response.items(request, TEXTS, stops);
     }
 

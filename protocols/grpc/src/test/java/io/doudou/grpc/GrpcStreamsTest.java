@@ -92,29 +92,27 @@ class GrpcStreamsTest {
             throw new Fault(404, "talks.never", "There is no such number.").with("said", last);
         }
         Source<Map<String, String>> numbers =
-                Source.from(
-                        sink -> {
-                            for (int i = 1; i <= Integer.parseInt(last.replace("!", "")); i++) {
-                                sink.put(word("" + i));
-                            }
-                            if (last.endsWith("!")) {
-                                throw new Fault(409, "talks.enough", "Enough.").with("at", last);
-                            }
-                        });
+                Source.from(sink -> {
+                    for (int i = 1; i <= Integer.parseInt(last.replace("!", "")); i++) {
+                        sink.put(word("" + i));
+                    }
+                    if (last.endsWith("!")) {
+                        throw new Fault(409, "talks.enough", "Enough.").with("at", last);
+                    }
+                });
         return Response.items(request, TEXTS, numbers);
     }
 
     /** Streams long words until the stream is closed. */
     private Response flood(Request request) {
         Source<Map<String, String>> words =
-                Source.from(
-                        sink -> {
-                            try {
-                                putForEver(sink);
-                            } finally {
-                                handlerEnded.countDown();
-                            }
-                        });
+                Source.from(sink -> {
+                    try {
+                        putForEver(sink);
+                    } finally {
+                        handlerEnded.countDown();
+                    }
+                });
         return Response.items(request, TEXTS, words);
     }
 
@@ -139,16 +137,15 @@ class GrpcStreamsTest {
     private Response echo(Request request) {
         var words = Input.of(request).items("words", TEXTS);
         Source<Map<String, String>> responses =
-                Source.from(
-                        sink -> {
-                            try {
-                                for (var word : words) {
-                                    sink.put(word);
-                                }
-                            } finally {
-                                handlerEnded.countDown();
-                            }
-                        });
+                Source.from(sink -> {
+                    try {
+                        for (var word : words) {
+                            sink.put(word);
+                        }
+                    } finally {
+                        handlerEnded.countDown();
+                    }
+                });
         return Response.items(request, TEXTS, responses);
     }
 
@@ -223,13 +220,12 @@ class GrpcStreamsTest {
     @Test
     void aFaultArrivesWhileTheClientIsStillSending() {
         var endless =
-                Source.<Map<String, String>>from(
-                        sink -> {
-                            sink.put(word("stop"));
-                            while (true) {
-                                sink.put(word(LONG));
-                            }
-                        });
+                Source.<Map<String, String>>from(sink -> {
+                    sink.put(word("stop"));
+                    while (true) {
+                        sink.put(word(LONG));
+                    }
+                });
         assertThatThrownBy(() -> chats.json(call("Join", endless), TEXTS))
                 .isEqualTo(new Fault(403, "talks.stopped", "No more."));
         expectAnotherCall();

@@ -58,15 +58,14 @@ final class ConsoleText {
         var out = new ConsoleText(list);
         list.at("traces")
                 .elements()
-                .forEach(
-                        row ->
-                                out.line(
-                                        0,
-                                        value(row, "time")
-                                                + " id="
-                                                + value(row, "traceId")
-                                                + " "
-                                                + step(row)));
+                .forEach(row ->
+                        out.line(
+                                0,
+                                value(row, "time")
+                                        + " id="
+                                        + value(row, "traceId")
+                                        + " "
+                                        + step(row)));
         return out.or("No request matches.");
     }
 

@@ -57,10 +57,8 @@ final class LargeNumbers {
             case Json.Members object -> {
                 var copy = Json.object();
                 object.members()
-                        .forEach(
-                                (name, member) ->
-                                        copy.put(
-                                                name, quoted(schema.member(name, member), member)));
+                        .forEach((name, member) ->
+                                copy.put(name, quoted(schema.member(name, member), member)));
                 yield copy;
             }
             case Json.Elements array ->

@@ -27,10 +27,9 @@ final class Origins {
     boolean allow(Headers headers) {
         boolean isToLoopback = isLoopback(headers.first("Host").orElse(""));
         return headers.all("Origin").stream()
-                .allMatch(
-                        origin ->
-                                (origin.contains("://") && named.contains(origin))
-                                        || (isToLoopback && isLoopback(origin)));
+                .allMatch(origin ->
+                        (origin.contains("://") && named.contains(origin))
+                                || (isToLoopback && isLoopback(origin)));
     }
 
     /** Whether an origin or a host names this machine, whatever DNS says. */

@@ -37,11 +37,8 @@ record Scopes(List<String> roleClaims) {
     private static List<String> of(Collection<OfferedTool> tools, boolean areRolesScopes) {
         return tools.stream()
                 .flatMap(tool -> tool.rules().stream())
-                .flatMap(
-                        rule ->
-                                rule instanceof Access.Roles(var names)
-                                        ? names.stream()
-                                        : Stream.empty())
+                .flatMap(rule ->
+                        rule instanceof Access.Roles(var names) ? names.stream() : Stream.empty())
                 .flatMap(name -> Stream.of(name.split(" && ")))
                 .filter(role -> areRolesScopes || role.startsWith(PREFIX))
                 .map(role -> role.startsWith(PREFIX) ? role.substring(PREFIX.length()) : role)

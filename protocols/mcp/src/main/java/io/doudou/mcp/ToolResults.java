@@ -97,11 +97,9 @@ final class ToolResults {
         var uri =
                 headers.first("Content-Disposition")
                         .filter(_ -> !ContentBlocks.isMedia(type))
-                        .map(
-                                header ->
-                                        "download:///"
-                                                + Percent.encode(
-                                                        ContentDisposition.fileName(header)));
+                        .map(header ->
+                                "download:///"
+                                        + Percent.encode(ContentDisposition.fileName(header)));
         return ContentBlocks.of(type, content, uri.orElse(""));
     }
 
@@ -150,12 +148,11 @@ final class ToolResults {
             }
         }
         problem.members()
-                .forEach(
-                        (name, value) -> {
-                            if (!STANDARD.contains(name)) {
-                                lines.add(name + ": " + value);
-                            }
-                        });
+                .forEach((name, value) -> {
+                    if (!STANDARD.contains(name)) {
+                        lines.add(name + ": " + value);
+                    }
+                });
     }
 
     static Json tooLarge(int bytesMax) {

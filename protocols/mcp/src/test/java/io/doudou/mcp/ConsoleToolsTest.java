@@ -36,14 +36,13 @@ class ConsoleToolsTest {
     static void failOnce() {
         application =
                 Agent.application(MANAGED, CONSOLE).serve(MemoryWorkshop.routes().named("shop"));
-        application.filter(
-                (request, next) -> {
-                    System.getLogger("shop.Stock")
-                            .log(
-                                    System.Logger.Level.INFO,
-                                    "looking at " + request.path() + "\ncause: forged");
-                    return next.handle(request);
-                });
+        application.filter((request, next) -> {
+            System.getLogger("shop.Stock")
+                    .log(
+                            System.Logger.Level.INFO,
+                            "looking at " + request.path() + "\ncause: forged");
+            return next.handle(request);
+        });
         agent = Agent.of(application.start()).with(ConsoleToken.HEADER, ConsoleToken.ofUser());
         requestId =
                 agent.attempt("getPart", "{'id':500}")
@@ -84,17 +83,16 @@ class ConsoleToolsTest {
     /** On a busy machine, the console may give up on a node and say so. */
     private static String awaitText(String tool, String arguments, String part) {
         var found = new AtomicReference<String>("");
-        Eventually.eventually(
-                () -> {
-                    found.set(
-                            agent.call(tool, arguments)
-                                    .at("content")
-                                    .elements()
-                                    .getFirst()
-                                    .at("text")
-                                    .text());
-                    return found.get().contains(part) && !found.get().contains("missing node");
-                });
+        Eventually.eventually(() -> {
+            found.set(
+                    agent.call(tool, arguments)
+                            .at("content")
+                            .elements()
+                            .getFirst()
+                            .at("text")
+                            .text());
+            return found.get().contains(part) && !found.get().contains("missing node");
+        });
         return found.get();
     }
 

@@ -131,11 +131,10 @@ class EndpointTest {
         try (var failing =
                 Agent.application(
                         "GDD_LOGIN_ISSUER=" + issuer.url(), "GDD_LOGIN_AUDIENCE=" + URL)) {
-            failing.filter(
-                    (request, next) -> {
-                        next.handle(request);
-                        throw new Fault(status, code, "The next service has refused.");
-                    });
+            failing.filter((request, next) -> {
+                next.handle(request);
+                throw new Fault(status, code, "The next service has refused.");
+            });
             var agent =
                     new Agent(
                             Agent.of(failing.serve(MemoryWorkshop.routes()).start()).url(),
@@ -193,16 +192,10 @@ class EndpointTest {
     void filtersAndLimitsSeeACallOnceAsARequestToItsRoute() {
         var seen = new CopyOnWriteArrayList<String>();
         try (var limited = Agent.application("GDD_RATE_ADDRESS=1/24h")) {
-            limited.filter(
-                    (request, next) -> {
-                        seen.add(
-                                request.method()
-                                        + " "
-                                        + request.path()
-                                        + " "
-                                        + request.pathVariables());
-                        return next.handle(request);
-                    });
+            limited.filter((request, next) -> {
+                seen.add(request.method() + " " + request.path() + " " + request.pathVariables());
+                return next.handle(request);
+            });
             var agent = Agent.of(limited.serve(MemoryWorkshop.routes()).start());
 
             agent.text("getPart", "{'id':7}");

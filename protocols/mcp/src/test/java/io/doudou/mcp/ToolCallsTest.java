@@ -263,12 +263,11 @@ class ToolCallsTest {
     /** On a busy machine, the deadline may pass before the message has been read. */
     @Test
     void aCallEndsAtItsDeadlineWithAResult() {
-        Eventually.eventually(
-                () ->
-                        agent.with("X-Request-Timeout", "200")
-                                .attempt("hang", "{}")
-                                .body()
-                                .matches(".*\"id\":7,\"result\".*Error 504 .*\"isError\":true.*"));
+        Eventually.eventually(() ->
+                agent.with("X-Request-Timeout", "200")
+                        .attempt("hang", "{}")
+                        .body()
+                        .matches(".*\"id\":7,\"result\".*Error 504 .*\"isError\":true.*"));
     }
 
     @ParameterizedTest
@@ -282,11 +281,8 @@ class ToolCallsTest {
                         + "}}";
         var hurried = agent.with("X-Request-Timeout", "200");
 
-        Eventually.eventually(
-                () ->
-                        hurried.post(message)
-                                .body()
-                                .matches("(?s).*\"id\":7,\"result\".*Error 504 .*"));
+        Eventually.eventually(() ->
+                hurried.post(message).body().matches("(?s).*\"id\":7,\"result\".*Error 504 .*"));
     }
 
     @Test

@@ -85,13 +85,12 @@ final class DescriptorWriter {
         var within = new TreeMap<String, Optional<MessageShape>>();
         shapes.messages().forEach((name, each) -> collect(outer, name, Optional.of(each), within));
         shapes.enums().keySet().forEach(name -> collect(outer, name, Optional.empty(), within));
-        within.forEach(
-                (name, each) -> {
-                    var written = new ProtoFields().text(1, name.substring(outer.length()));
-                    each.ifPresent(shape -> members(shape, written));
-                    nested(name + ".", 3, 4, written);
-                    to.message(messageField, written);
-                });
+        within.forEach((name, each) -> {
+            var written = new ProtoFields().text(1, name.substring(outer.length()));
+            each.ifPresent(shape -> members(shape, written));
+            nested(name + ".", 3, 4, written);
+            to.message(messageField, written);
+        });
         shapes.enums().values().stream()
                 .filter(each -> outerOf(shapes.name(each)).equals(outer))
                 .forEach(each -> to.message(enumField, enumeration(each)));

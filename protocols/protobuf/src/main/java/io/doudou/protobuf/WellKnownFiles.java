@@ -40,10 +40,8 @@ final class WellKnownFiles {
             case FOLDER + "struct.proto" -> struct(shapes);
             default ->
                     WellKnownShapes.wrappers()
-                            .forEach(
-                                    (type, kind) ->
-                                            shapes.record(type)
-                                                    .field("value", Cardinality.ONE, kind));
+                            .forEach((type, kind) ->
+                                    shapes.record(type).field("value", Cardinality.ONE, kind));
         }
         return DescriptorWriter.file(name, shapes.build());
     }

@@ -103,15 +103,14 @@ class SocketNodesTest {
 
     private Application service(Map<String, String> settings) {
         return opened.add(Local.application(settings))
-                .filter(
-                        (request, next) -> {
-                            var headers = request.headers();
-                            requests.add(
-                                    headers.first("Upgrade").orElse("http")
-                                            + " "
-                                            + headers.first("Authorization").orElse("nobody"));
-                            return next.handle(request);
-                        })
+                .filter((request, next) -> {
+                    var headers = request.headers();
+                    requests.add(
+                            headers.first("Upgrade").orElse("http")
+                                    + " "
+                                    + headers.first("Authorization").orElse("nobody"));
+                    return next.handle(request);
+                })
                 .serve(routes())
                 .start();
     }
@@ -145,11 +144,10 @@ class SocketNodesTest {
 
     private ServiceClient caller(Map<String, String> settings) {
         return opened.add(Local.application(settings))
-                .callFilter(
-                        (attempt, next) -> {
-                            attempt.header("Authorization", "Bearer of-" + attempt.service());
-                            next.run();
-                        })
+                .callFilter((attempt, next) -> {
+                    attempt.header("Authorization", "Bearer of-" + attempt.service());
+                    next.run();
+                })
                 .client("words");
     }
 

@@ -94,18 +94,16 @@ class WebSocketTest {
         }
         var texts = input.items("texts", TEXT);
         Source<String> responses =
-                Source.from(
-                        sink -> {
-                            for (var text : texts) {
-                                if (text.equals("fail")) {
-                                    throw new Fault(
-                                            409, "channel.closed", "The channel is closed.");
-                                }
-                                events.add(text);
-                                sink.put(channel + " " + name + ": " + text);
-                            }
-                            events.add("left");
-                        });
+                Source.from(sink -> {
+                    for (var text : texts) {
+                        if (text.equals("fail")) {
+                            throw new Fault(409, "channel.closed", "The channel is closed.");
+                        }
+                        events.add(text);
+                        sink.put(channel + " " + name + ": " + text);
+                    }
+                    events.add("left");
+                });
         return Response.items(request, TEXT, responses);
     }
 
@@ -130,17 +128,16 @@ class WebSocketTest {
 
     private Response endless(Request request) {
         Source<String> endless =
-                Source.from(
-                        sink -> {
-                            try {
-                                for (long i = 0; ; i++) {
-                                    produced.addAndGet(1000);
-                                    sink.put("x".repeat(1000) + i);
-                                }
-                            } finally {
-                                events.add("ended");
-                            }
-                        });
+                Source.from(sink -> {
+                    try {
+                        for (long i = 0; ; i++) {
+                            produced.addAndGet(1000);
+                            sink.put("x".repeat(1000) + i);
+                        }
+                    } finally {
+                        events.add("ended");
+                    }
+                });
         return Response.items(request, TEXT, endless);
     }
 

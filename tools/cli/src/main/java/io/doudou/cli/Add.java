@@ -147,35 +147,29 @@ final class Add implements Callable<Integer> {
         return isOwn && Features.named(name).isPresent()
                 ? Optional.empty()
                 : SystemFolder.around(context.folder())
-                        .flatMap(
-                                system ->
-                                        ServiceLink.to(name, system)
-                                                .or(
-                                                        () ->
-                                                                ServiceLink.toProgram(name, system)
-                                                                        .filter(_ -> forTests)));
+                        .flatMap(system ->
+                                ServiceLink.to(name, system)
+                                        .or(() ->
+                                                ServiceLink.toProgram(name, system)
+                                                        .filter(_ -> forTests)));
     }
 
     private Optional<SharedLink> shared(String name) {
         return Features.named(name).isPresent()
                 ? Optional.empty()
                 : SystemFolder.around(context.folder())
-                        .flatMap(
-                                system ->
-                                        SharedLink.all(system)
-                                                .filter(it -> it.name().equals(name))
-                                                .findFirst());
+                        .flatMap(system ->
+                                SharedLink.all(system)
+                                        .filter(it -> it.name().equals(name))
+                                        .findFirst());
     }
 
     private List<String> listing() {
         var services =
                 SystemFolder.around(context.folder()).stream()
                         .flatMap(system -> ServiceLink.all(system).stream())
-                        .map(
-                                link ->
-                                        row(
-                                                link.callee(),
-                                                "call this service, and receive its events"));
+                        .map(link ->
+                                row(link.callee(), "call this service, and receive its events"));
         var features = Features.ALL.stream().map(it -> row(it.name(), it.summary()));
         var shared =
                 SystemFolder.around(context.folder()).stream()
@@ -194,12 +188,11 @@ final class Add implements Callable<Integer> {
         }
         return Features.named(name)
                 .map(this::forProject)
-                .orElseThrow(
-                        () ->
-                                new Failure(
-                                        Failure.USAGE_ERROR,
-                                        "cannot add '" + name + "'; choose one of these:",
-                                        listing()));
+                .orElseThrow(() ->
+                        new Failure(
+                                Failure.USAGE_ERROR,
+                                "cannot add '" + name + "'; choose one of these:",
+                                listing()));
     }
 
     private Feature forProject(Feature feature) {

@@ -60,11 +60,10 @@ final class Addition {
     private void ignoreFilesOf(Feature feature) {
         var ignored = new IgnoredFiles(project.home());
         ignored.missingFor(feature)
-                .ifPresent(
-                        line -> {
-                            write(ignored.file(), ignored.with(line));
-                            report(line, ignored.file());
-                        });
+                .ifPresent(line -> {
+                    write(ignored.file(), ignored.with(line));
+                    report(line, ignored.file());
+                });
     }
 
     void add(List<Library> libraries, List<Variable> variables) {

@@ -72,10 +72,8 @@ final class ClusterOptions {
                         .withLabel(optionOrEnvironment(label, "GDD_MEM_LABEL", context))
                         .withKeyRing(
                                 ring(
-                                        key.orElseGet(
-                                                () ->
-                                                        Secrets.ofEnvironment(
-                                                                "GDD_MEM_KEY", context))));
+                                        key.orElseGet(() ->
+                                                Secrets.ofEnvironment("GDD_MEM_KEY", context))));
         return new ClusterClient(
                 seeds, envelope, dialect.map(ClusterOptions::dialect), timeout(), context.ticker());
     }

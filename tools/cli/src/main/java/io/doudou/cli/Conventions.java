@@ -83,12 +83,11 @@ final class Conventions {
         project.property(module, StricterRule.PROPERTY)
                 .ifPresent(release -> options.put(StricterRule.PROPERTY, release));
         project.generatorOptions(module)
-                .forEach(
-                        (name, value) -> {
-                            if (!value.contains("${")) {
-                                options.put(name, value);
-                            }
-                        });
+                .forEach((name, value) -> {
+                    if (!value.contains("${")) {
+                        options.put(name, value);
+                    }
+                });
         options.values().removeIf(value -> value.contains("${"));
         options.remove("doudou.contract");
         return options;

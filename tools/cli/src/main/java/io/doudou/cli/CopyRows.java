@@ -84,12 +84,10 @@ final class CopyRows implements Callable<Integer> {
             RowCopy.requireTwoOfAKind(source.address(), target.address());
             createTables(project, target);
             var copied =
-                    source.withConnection(
-                            from ->
-                                    target.withConnection(
-                                            to ->
-                                                    new RowCopy(from, to, context.terminal())
-                                                            .run(target.records())));
+                    source.withConnection(from ->
+                            target.withConnection(to ->
+                                    new RowCopy(from, to, context.terminal())
+                                            .run(target.records())));
             context.terminal()
                     .done(
                             "%s, from %s to %s"
@@ -108,22 +106,19 @@ final class CopyRows implements Callable<Integer> {
             migrate(project, target);
         } else {
             // Other differences are for doudou ddl.
-            target.withConnection(
-                    connection -> {
-                        var missing =
-                                target.records().stream()
-                                        .filter(it -> !RowCopy.hasTable(connection, it.name()))
-                                        .toList();
-                        for (var step :
-                                new Planner(
-                                                Catalog.of(connection),
-                                                new Planner.Terms(false, Map.of()))
-                                        .propose(missing)
-                                        .steps()) {
-                            step.apply(connection, _ -> {});
-                        }
-                        return missing;
-                    });
+            target.withConnection(connection -> {
+                var missing =
+                        target.records().stream()
+                                .filter(it -> !RowCopy.hasTable(connection, it.name()))
+                                .toList();
+                for (var step :
+                        new Planner(Catalog.of(connection), new Planner.Terms(false, Map.of()))
+                                .propose(missing)
+                                .steps()) {
+                    step.apply(connection, _ -> {});
+                }
+                return missing;
+            });
         }
     }
 

@@ -105,11 +105,10 @@ final class Crud implements Callable<Integer> {
 
     private Optional<RecordDescription> record(ProjectTables tables) {
         return tables.records().stream()
-                .filter(
-                        record ->
-                                record.name().equalsIgnoreCase(table)
-                                        || record.record().endsWith("." + table)
-                                        || record.record().equals(table))
+                .filter(record ->
+                        record.name().equalsIgnoreCase(table)
+                                || record.record().endsWith("." + table)
+                                || record.record().equals(table))
                 .findFirst();
     }
 

@@ -117,13 +117,12 @@ record DocumentProject(CommandContext context, Path document) {
         if (!Files.exists(root.resolve(GeneratedFiles.PATH))) {
             contracts.entrySet().stream()
                     .filter(it -> differs(root, new Skeleton.File(it.getKey(), it.getValue())))
-                    .forEach(
-                            it ->
-                                    context.terminal()
-                                            .warning(
-                                                    it.getKey()
-                                                            + " is kept, though the document says"
-                                                            + " something else"));
+                    .forEach(it ->
+                            context.terminal()
+                                    .warning(
+                                            it.getKey()
+                                                    + " is kept, though the document says"
+                                                    + " something else"));
         }
     }
 

@@ -105,10 +105,9 @@ final class EndpointChanges {
         for (var old : before) {
             boolean hasOwnRule =
                     generated.stream()
-                            .anyMatch(
-                                    it ->
-                                            it.method().equals(old.method())
-                                                    && !it.access().equals(old.access()));
+                            .anyMatch(it ->
+                                    it.method().equals(old.method())
+                                            && !it.access().equals(old.access()));
             boolean isRemoved =
                     wanted.stream()
                             .noneMatch(it -> isAt(it, old) || it.method().equals(old.method()));

@@ -55,20 +55,19 @@ final class FishCompletion {
         lines.add(
                 "set -g __doudou_commands " + quoted(commands.keySet().stream().skip(1).toList()));
         lines.add(FUNCTION.stripTrailing());
-        commands.forEach(
-                (words, command) -> {
-                    var start = "complete -c doudou -n " + quoted("__doudou_at " + quoted(words));
-                    command.subcommands().values().stream()
-                            .map(CommandLine::getCommandSpec)
-                            .filter(each -> !each.usageMessage().hidden())
-                            .forEach(each -> lines.add(start + command(each)));
-                    command.options().stream()
-                            .filter(each -> !each.hidden())
-                            .forEach(each -> lines.add(start + option(each)));
-                    if (command.positionalParameters().stream().noneMatch(this::isFile)) {
-                        lines.add(start + " -f");
-                    }
-                });
+        commands.forEach((words, command) -> {
+            var start = "complete -c doudou -n " + quoted("__doudou_at " + quoted(words));
+            command.subcommands().values().stream()
+                    .map(CommandLine::getCommandSpec)
+                    .filter(each -> !each.usageMessage().hidden())
+                    .forEach(each -> lines.add(start + command(each)));
+            command.options().stream()
+                    .filter(each -> !each.hidden())
+                    .forEach(each -> lines.add(start + option(each)));
+            if (command.positionalParameters().stream().noneMatch(this::isFile)) {
+                lines.add(start + " -f");
+            }
+        });
         return String.join("\n", lines);
     }
 

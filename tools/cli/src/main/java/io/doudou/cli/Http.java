@@ -255,11 +255,10 @@ final class Http implements Callable<Integer> {
         var home = project.home();
         var api = SystemFolder.apiOf(home);
         return plan.services().entrySet().stream()
-                .filter(
-                        it ->
-                                !project.isSystem()
-                                        || it.getValue().startsWith(home)
-                                        || it.getValue().startsWith(api))
+                .filter(it ->
+                        !project.isSystem()
+                                || it.getValue().startsWith(home)
+                                || it.getValue().startsWith(api))
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -79,11 +79,10 @@ record OneProcessBuild(Path root, String name, Service gateway, List<Service> se
     private static Service gateway(SystemModel model, List<Service> services) {
         var gateways =
                 services.stream()
-                        .filter(
-                                it ->
-                                        model.program(BuiltSystem.nameOf(it.project().home()))
-                                                .filter(program -> program.has(Trait.GATEWAY))
-                                                .isPresent())
+                        .filter(it ->
+                                model.program(BuiltSystem.nameOf(it.project().home()))
+                                        .filter(program -> program.has(Trait.GATEWAY))
+                                        .isPresent())
                         .toList();
         if (gateways.size() != 1) {
             throw new Failure(

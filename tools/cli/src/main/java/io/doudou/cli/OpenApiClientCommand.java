@@ -259,15 +259,12 @@ final class OpenApiClientCommand implements Callable<Integer> {
     private void checkNames(
             Project project, Path folder, Map<String, String> existing, DocumentSources sources) {
         var own = new ArrayList<String>();
-        existing.forEach(
-                (name, text) -> {
-                    var source = sources.files().get(name);
-                    if (source != null
-                            && DocumentOrigin.nameIn(text).isEmpty()
-                            && !text.equals(source)) {
-                        own.add(project.relativePath(folder.resolve(name)));
-                    }
-                });
+        existing.forEach((name, text) -> {
+            var source = sources.files().get(name);
+            if (source != null && DocumentOrigin.nameIn(text).isEmpty() && !text.equals(source)) {
+                own.add(project.relativePath(folder.resolve(name)));
+            }
+        });
         if (!own.isEmpty()) {
             throw new Failure(
                     "these classes are yours, and the document has types of the same names; choose"

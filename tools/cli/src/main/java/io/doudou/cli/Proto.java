@@ -157,15 +157,13 @@ final class Proto implements Callable<Integer> {
     /** Groups interfaces by the resource folder of their package. */
     private static Map<Place, List<String>> places(Project project, Map<String, Path> interfaces) {
         var places = new LinkedHashMap<Place, List<String>>();
-        interfaces.forEach(
-                (name, source) -> {
-                    var module = project.moduleOf(source).orElseThrow();
-                    var end = name.lastIndexOf('.') + 1;
-                    var folder =
-                            module.resources().resolve(name.substring(0, end).replace('.', '/'));
-                    var place = new Place(module, folder);
-                    places.computeIfAbsent(place, _ -> new ArrayList<>()).add(name);
-                });
+        interfaces.forEach((name, source) -> {
+            var module = project.moduleOf(source).orElseThrow();
+            var end = name.lastIndexOf('.') + 1;
+            var folder = module.resources().resolve(name.substring(0, end).replace('.', '/'));
+            var place = new Place(module, folder);
+            places.computeIfAbsent(place, _ -> new ArrayList<>()).add(name);
+        });
         return places;
     }
 

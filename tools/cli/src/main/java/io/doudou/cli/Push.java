@@ -149,11 +149,10 @@ final class Push implements Callable<Integer> {
                         .map(it -> new SystemBuild(context, it));
         var checked =
                 services.stream()
-                        .map(
-                                it ->
-                                        rendered.contains(it)
-                                                ? checked(it, build.orElseThrow())
-                                                : checked(it))
+                        .map(it ->
+                                rendered.contains(it)
+                                        ? checked(it, build.orElseThrow())
+                                        : checked(it))
                         .toList();
         var tag = tag();
         checked.forEach(each -> push(each, pack(each.service()), tag, platforms));

@@ -38,9 +38,8 @@ final class RunQueues {
             return ask(nodes.getFirst());
         }
         var all = new ArrayList<Json>();
-        byNode().forEach(
-                        (node, queues) ->
-                                queues.forEach(it -> all.add(it.copy().put("node", node.name()))));
+        byNode().forEach((node, queues) ->
+                queues.forEach(it -> all.add(it.copy().put("node", node.name()))));
         return Json.object().put("queues", all);
     }
 

@@ -44,11 +44,9 @@ record ServiceLink(SystemFolder system, String callee) {
     static List<ServiceLink> all(SystemFolder system) {
         return system.pom().modules().stream()
                 .filter(module -> module.endsWith(SystemFolder.API))
-                .map(
-                        api ->
-                                new ServiceLink(
-                                        system,
-                                        api.substring(0, api.lastIndexOf(SystemFolder.API))))
+                .map(api ->
+                        new ServiceLink(
+                                system, api.substring(0, api.lastIndexOf(SystemFolder.API))))
                 .toList();
     }
 
@@ -83,10 +81,9 @@ record ServiceLink(SystemFolder system, String callee) {
                         .getOrDefault("GDD_DB_URL", "");
         return Stream.of("postgresql", "mysql", "mariadb")
                 .filter(kind -> url.startsWith("jdbc:" + kind + ":"))
-                .map(
-                        kind ->
-                                Library.module(kind.equals("postgresql") ? "postgres" : "testkit")
-                                        .in("test"))
+                .map(kind ->
+                        Library.module(kind.equals("postgresql") ? "postgres" : "testkit")
+                                .in("test"))
                 .toList();
     }
 
@@ -130,13 +127,12 @@ record ServiceLink(SystemFolder system, String callee) {
             // The address of a test's system is that of the program that starts last.
             boolean isGateway = program.filter(Repository.in(system.root())::isGateway).isPresent();
             program.flatMap(Module::mainClass)
-                    .ifPresent(
-                            main ->
-                                    terminal.line(
-                                            "  In a test: TestSystem.of(%s::open, %s::open)"
-                                                    .formatted(
-                                                            isGateway ? "Main" : main,
-                                                            isGateway ? main : "Main")));
+                    .ifPresent(main ->
+                            terminal.line(
+                                    "  In a test: TestSystem.of(%s::open, %s::open)"
+                                            .formatted(
+                                                    isGateway ? "Main" : main,
+                                                    isGateway ? main : "Main")));
         }
     }
 }

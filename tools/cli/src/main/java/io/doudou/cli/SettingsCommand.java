@@ -121,13 +121,12 @@ final class SettingsCommand implements Callable<Integer> {
     private void warnOfVariables(Map<String, Map<String, String>> files) {
         var ignored = new TreeSet<String>();
         context.environment()
-                .forEach(
-                        (name, value) -> {
-                            if (files.values().stream()
-                                    .anyMatch(it -> !it.getOrDefault(name, value).equals(value))) {
-                                ignored.add(name);
-                            }
-                        });
+                .forEach((name, value) -> {
+                    if (files.values().stream()
+                            .anyMatch(it -> !it.getOrDefault(name, value).equals(value))) {
+                        ignored.add(name);
+                    }
+                });
         if (!ignored.isEmpty()) {
             context.terminal()
                     .warning(
@@ -207,11 +206,10 @@ final class SettingsCommand implements Callable<Integer> {
                 (name, values) -> texts.put(name, EnvironmentFile.text(comment(name), values)));
         var folder = context.folder().resolve("target/settings");
         PackOptions.remove(folder);
-        texts.forEach(
-                (name, text) -> {
-                    EnvironmentFile.write(folder.resolve(name + ".env"), text);
-                    show(folder.resolve(name + ".env"), "for /etc/" + name + ".env");
-                });
+        texts.forEach((name, text) -> {
+            EnvironmentFile.write(folder.resolve(name + ".env"), text);
+            show(folder.resolve(name + ".env"), "for /etc/" + name + ".env");
+        });
     }
 
     private static String comment(String program) {

@@ -58,11 +58,10 @@ final class ShippedProfile {
     private static boolean isShipped(String profile, Path folder) {
         var homes = new ArrayList<>(List.of(folder));
         SystemFolder.around(folder)
-                .ifPresent(
-                        system -> {
-                            homes.add(system.root());
-                            homes.addAll(system.modules());
-                        });
+                .ifPresent(system -> {
+                    homes.add(system.root());
+                    homes.addAll(system.modules());
+                });
         return profile.matches("prod(uction)?|stag(e|ing)")
                 || homes.stream().anyMatch(it -> hasFilesOf(profile, it));
     }

@@ -83,10 +83,8 @@ final class SystemAddition {
         if (whole.scopeOf(root, "io.doudou", "doudou-postgres").isPresent()) {
             var flyway =
                     Features.named("flyway")
-                            .filter(
-                                    _ ->
-                                            whole.scopeOf(root, "org.flywaydb", "flyway-core")
-                                                    .isPresent());
+                            .filter(_ ->
+                                    whole.scopeOf(root, "org.flywaydb", "flyway-core").isPresent());
             new Addition(whole.service(folder), terminal)
                     .add(
                             Stream.concat(Stream.of(Features.localPostgres()), flyway.stream())

@@ -87,12 +87,11 @@ final class SystemBuild {
 
     /** The place of a service in the system. */
     Optional<DeployedSystem> place(Path home) {
-        return system.flatMap(
-                it -> {
-                    var model = it.model();
-                    return model.program(BuiltSystem.nameOf(home))
-                            .map(program -> new DeployedSystem(model, program, it::homeOf));
-                });
+        return system.flatMap(it -> {
+            var model = it.model();
+            return model.program(BuiltSystem.nameOf(home))
+                    .map(program -> new DeployedSystem(model, program, it::homeOf));
+        });
     }
 
     /**

@@ -41,12 +41,11 @@ final class SystemDocument implements Callable<Integer> {
     public Integer call() throws IOException {
         var system =
                 context.builtSystem()
-                        .orElseThrow(
-                                () ->
-                                        new Failure(
-                                                "this folder is in no system with doudou.defaults"
-                                                    + " 0.5.0 or later; for a single service, use"
-                                                    + " the .openapi.json beside its classes"));
+                        .orElseThrow(() ->
+                                new Failure(
+                                        "this folder is in no system with doudou.defaults"
+                                                + " 0.5.0 or later; for a single service, use"
+                                                + " the .openapi.json beside its classes"));
         ProjectContracts.build(context.in(system.root()).services(), context);
         system.check(context.terminal());
         var document = new PublicOperations(system).document();

@@ -32,11 +32,10 @@ final class SystemSettings {
      */
     static void restore(CommandContext context) {
         SystemFolder.around(context.folder())
-                .ifPresent(
-                        system -> {
-                            restore(context, system.root());
-                            system.modules().forEach(module -> restore(context, module));
-                        });
+                .ifPresent(system -> {
+                    restore(context, system.root());
+                    system.modules().forEach(module -> restore(context, module));
+                });
     }
 
     private static void restore(CommandContext context, Path folder) {

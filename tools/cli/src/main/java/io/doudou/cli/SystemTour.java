@@ -23,21 +23,19 @@ final class SystemTour {
     }
 
     void showAndStop() throws InterruptedException {
-        run(
-                addresses -> {
-                    call(addresses);
-                    return false;
-                });
+        run(addresses -> {
+            call(addresses);
+            return false;
+        });
     }
 
     /** Runs until the thread is interrupted. */
     void showAndKeepRunning(Runnable afterCalls) throws InterruptedException {
-        run(
-                addresses -> {
-                    call(addresses);
-                    afterCalls.run();
-                    return true;
-                });
+        run(addresses -> {
+            call(addresses);
+            afterCalls.run();
+            return true;
+        });
     }
 
     private void run(RunningSystem.Visitor visitor) throws InterruptedException {

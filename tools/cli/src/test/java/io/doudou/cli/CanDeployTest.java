@@ -193,12 +193,11 @@ class CanDeployTest {
                     other.start(other.project("io.doudou.gateway.Gateway.on(app);"), Map.of());
             var request =
                     HttpRequest.newBuilder(URI.create(gateway.address() + "/order?id=1")).build();
-            eventually(
-                    () ->
-                            client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
-                                            .join()
-                                            .statusCode()
-                                    != 404);
+            eventually(() ->
+                    client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                                    .join()
+                                    .statusCode()
+                            != 404);
             other.start(service, Map.of());
             eventually(() -> other.canDeploy(service).output().contains("3 running nodes"));
 

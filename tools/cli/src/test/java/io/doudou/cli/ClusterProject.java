@@ -91,11 +91,10 @@ final class ClusterProject {
 
     CommandRun runExactly(String line, Predicate<Program> isRun) {
         var shell =
-                new ChangedShell(
-                        it ->
-                                isRun.test(it)
-                                        ? cluster.connected(it.with(kubectlFlags))
-                                        : Program.in(folder, "false"));
+                new ChangedShell(it ->
+                        isRun.test(it)
+                                ? cluster.connected(it.with(kubectlFlags))
+                                : Program.in(folder, "false"));
         return CommandRun.of(
                 shell, folder, environment, new KubeletTicker(kubelet, namespace), line.split(" "));
     }

@@ -94,10 +94,8 @@ class CrudServiceTest {
     private static Map<String, String> generated(List<String> records, Consumer<CrudText> each) {
         var sources =
                 records.stream()
-                        .map(
-                                name ->
-                                        SourceText.read(
-                                                EXAMPLE.resolve(name + ".java").toAbsolutePath()))
+                        .map(name ->
+                                SourceText.read(EXAMPLE.resolve(name + ".java").toAbsolutePath()))
                         .toList();
         try (var javac = new Javac()) {
             return javac.analyze(

@@ -70,17 +70,14 @@ class DeployOneProcessTest {
         assertThat(workloads()).containsExactly("deployment.apps/gateway");
         assertThat(podsOf("depot/depot:one"))
                 .hasSize(2)
-                .allSatisfy(
-                        pod ->
-                                assertThat(pod)
-                                        .containsEntry(
-                                                "STOCK__GDD_LOGIN_API_KEYS",
-                                                "scanner:0123456789abcdef0123")
-                                        .containsEntry("STOCK__STOCK_CARRIER", "prod")
-                                        .containsEntry("GATEWAY__GDD_RATE_ADDRESS", "5/s")
-                                        .containsKey("GDD_MANAGE_PASS")
-                                        .doesNotContainKeys(
-                                                "GDD_LOGIN_API_KEYS", "GDD_RATE_ADDRESS"));
+                .allSatisfy(pod ->
+                        assertThat(pod)
+                                .containsEntry(
+                                        "STOCK__GDD_LOGIN_API_KEYS", "scanner:0123456789abcdef0123")
+                                .containsEntry("STOCK__STOCK_CARRIER", "prod")
+                                .containsEntry("GATEWAY__GDD_RATE_ADDRESS", "5/s")
+                                .containsKey("GDD_MANAGE_PASS")
+                                .doesNotContainKeys("GDD_LOGIN_API_KEYS", "GDD_RATE_ADDRESS"));
         assertThat(svc("", "deploy")).contains("Nothing has changed").doesNotContain("apart");
         staleSecretsAreNamed();
 

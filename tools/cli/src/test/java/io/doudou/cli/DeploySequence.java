@@ -122,11 +122,10 @@ final class DeploySequence {
                         running.isGossip() ? "micro" : "",
                         "STRAY",
                         "")
-                .forEach(
-                        (name, value) ->
-                                assertThat(project.inPods(name))
-                                        .as("%s after %s", name, log)
-                                        .containsOnly(value));
+                .forEach((name, value) ->
+                        assertThat(project.inPods(name))
+                                .as("%s after %s", name, log)
+                                .containsOnly(value));
         assertThat(project.objects())
                 .as("%s", log)
                 .filteredOn(it -> it.matches("(deployment|statefulset)/.*"))

@@ -246,11 +246,10 @@ class EventsTest {
                             Message.of(text).with(Message.KEY, Message.clean("key-" + text)));
         }
         var counts = "\"backlog\":0,\"deadLetters\":";
-        eventually(
-                () -> {
-                    var queues = events("--json").output();
-                    return queues.contains(counts + texts.length) && queues.contains(counts + 0);
-                });
+        eventually(() -> {
+            var queues = events("--json").output();
+            return queues.contains(counts + texts.length) && queues.contains(counts + 0);
+        });
     }
 
     private CommandRun events(String... arguments) {

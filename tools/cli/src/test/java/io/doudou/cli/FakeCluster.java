@@ -85,10 +85,9 @@ final class FakeCluster implements AutoCloseable {
 
     /** Replaces the address in a line of output with SEED and PORT. */
     String masked(String line) {
-        return member.map(
-                        it ->
-                                line.replace(it.address(), "SEED")
-                                        .replace(Integer.toString(it.port()), "PORT"))
+        return member.map(it ->
+                        line.replace(it.address(), "SEED")
+                                .replace(Integer.toString(it.port()), "PORT"))
                 .orElse(line);
     }
 

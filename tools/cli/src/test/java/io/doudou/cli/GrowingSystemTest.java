@@ -215,10 +215,8 @@ class GrowingSystemTest {
         var home = root.resolve(service);
         var address = DatabaseAddress.of(Settings.read(new String[0], Map.of(), home), home);
         new ProjectTables(List.of(), address, ProjectTests.LIBRARIES)
-                .withConnection(
-                        it ->
-                                it.createStatement()
-                                        .execute("insert into dish (name) values ('soup')"));
+                .withConnection(it ->
+                        it.createStatement().execute("insert into dish (name) values ('soup')"));
     }
 
     private void commit() {

@@ -40,17 +40,16 @@ class MonitoringTest {
 
         assertThat(alerts)
                 .isNotEmpty()
-                .allSatisfy(
-                        alert -> {
-                            assertThat(text)
-                                    .contains(
-                                            "runbook: docs/operate/symptoms.md#"
-                                                    + alert.toLowerCase(Locale.ROOT)
-                                                    + "\n");
-                            assertThat(Path.of("../../docs/operate/symptoms.md"))
-                                    .content()
-                                    .contains("\n### " + alert + "\n");
-                        });
+                .allSatisfy(alert -> {
+                    assertThat(text)
+                            .contains(
+                                    "runbook: docs/operate/symptoms.md#"
+                                            + alert.toLowerCase(Locale.ROOT)
+                                            + "\n");
+                    assertThat(Path.of("../../docs/operate/symptoms.md"))
+                            .content()
+                            .contains("\n### " + alert + "\n");
+                });
     }
 
     @Test

@@ -78,13 +78,12 @@ class OutboxEventsTest {
         database.jooq().execute("update doudou_outbox_scheduled set due_at = 2000100000000000000");
         outbox.after(Duration.ofDays(1)).publish("mail", Message.of("later"));
         outbox.publish("mail", Message.of("now"));
-        eventually(
-                () ->
-                        events().replaceAll(" +", " ")
-                                .contains(
-                                        "outbox:later mail 1 0\n"
-                                                + "outbox:redis orders 1 0\n"
-                                                + "outbox:unsubscribed mail 1 0"));
+        eventually(() ->
+                events().replaceAll(" +", " ")
+                        .contains(
+                                "outbox:later mail 1 0\n"
+                                        + "outbox:redis orders 1 0\n"
+                                        + "outbox:unsubscribed mail 1 0"));
 
         assertThat(events("adopt", "outbox:later")).contains("not stored for another broker");
         assertThat(events("adopt", "outbox:redis")).contains("1 adopted");
@@ -101,13 +100,8 @@ class OutboxEventsTest {
     }
 
     private void awaitQueues(String... rows) {
-        eventually(
-                () ->
-                        events().replaceAll(" +", " ")
-                                .lines()
-                                .skip(1)
-                                .toList()
-                                .equals(List.of(rows)));
+        eventually(() ->
+                events().replaceAll(" +", " ").lines().skip(1).toList().equals(List.of(rows)));
     }
 
     private String events(String... arguments) {

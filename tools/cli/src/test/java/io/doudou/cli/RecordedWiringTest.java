@@ -138,14 +138,13 @@ class RecordedWiringTest {
                     loader.loadClass("mall.desk.service.Main").getMethod("open", Application.class);
             TestSystem.with(Settings.none())
                     .databases(() -> "jdbc:h2:mem:")
-                    .start(
-                            app -> {
-                                try {
-                                    open.invoke(null, app);
-                                } catch (ReflectiveOperationException failure) {
-                                    throw new IllegalStateException(failure);
-                                }
-                            })
+                    .start(app -> {
+                        try {
+                            open.invoke(null, app);
+                        } catch (ReflectiveOperationException failure) {
+                            throw new IllegalStateException(failure);
+                        }
+                    })
                     .close();
             return log.with("is not wired");
         } finally {

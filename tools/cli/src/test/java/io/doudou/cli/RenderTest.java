@@ -76,11 +76,9 @@ class RenderTest {
                 .contains("STOCK_CARRIER: staging")
                 .doesNotContain("prod");
         assertThat(files(depot, "(.*/)?deploy/.*").values())
-                .allSatisfy(
-                        it ->
-                                assertThat(it)
-                                        .doesNotContain(
-                                                Depot.OF_THE_LAPTOP, "secret-of", "kind: Secret"));
+                .allSatisfy(it ->
+                        assertThat(it)
+                                .doesNotContain(Depot.OF_THE_LAPTOP, "secret-of", "kind: Secret"));
         assertThat(depot.read("desk/deploy/prod/rendered.yaml"))
                 .contains("name: desk.to.stock", "depot.private.desk")
                 .containsPattern("name: GDD_SYSTEM_WIRING\\s+value: .*calls=stock")

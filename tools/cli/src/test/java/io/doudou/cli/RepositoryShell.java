@@ -55,18 +55,15 @@ final class RepositoryShell extends ChangedShell {
         var libraries =
                 ProjectTests.LIBRARIES.stream()
                         .map(Path::toString)
-                        .filter(
-                                it ->
-                                        !it.contains("test-classes")
-                                                && (isGateway || !it.contains("gateway")))
+                        .filter(it ->
+                                !it.contains("test-classes")
+                                        && (isGateway || !it.contains("gateway")))
                         .map(it -> "   group:name:jar:1:compile:" + it);
         var modules =
                 whole.withDependencies(module).stream()
                         .filter(it -> it.mainClass().isEmpty() && !it.equals(module))
-                        .map(
-                                it ->
-                                        "   group:%s:jar:1:compile:%s"
-                                                .formatted(it.name(), it.classes()));
+                        .map(it ->
+                                "   group:%s:jar:1:compile:%s".formatted(it.name(), it.classes()));
         var list = module.folder().resolve("target/doudou/libraries");
         try {
             FileTree.write(list, String.join("\n", Stream.concat(modules, libraries).toList()));

@@ -80,10 +80,9 @@ class RunFileTest {
     /** Ends the command where it would start a process. */
     private static String run(Path folder, String profile, String line) {
         var shell =
-                new ChangedShell(
-                        _ -> {
-                            throw new Failure(STARTED);
-                        });
+                new ChangedShell(_ -> {
+                    throw new Failure(STARTED);
+                });
         var variables =
                 Map.of("GDD_ENV", profile, "XDG_CACHE_HOME", folder.resolve("cache").toString());
         return CommandRun.of(shell, folder, variables, Ticker.system(), line.split(" ")).output();

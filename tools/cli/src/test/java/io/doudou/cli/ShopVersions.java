@@ -172,11 +172,8 @@ final class ShopVersions implements AutoCloseable {
                 new ManagementClient(
                         nodes.getFirst().address(),
                         ManagementClient.login("", "ada", "correct horse"));
-        eventually(
-                () ->
-                        seed.send("GET", "/registry.json", List.of())
-                                .compact()
-                                .contains(node.address()));
+        eventually(() ->
+                seed.send("GET", "/registry.json", List.of()).compact().contains(node.address()));
     }
 
     /** Asks the node that has joined last, and so knows all others. */

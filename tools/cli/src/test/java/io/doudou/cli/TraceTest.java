@@ -112,21 +112,19 @@ class TraceTest {
                         .header("X-Request-ID", "order-7")
                         .build();
         try (var client = HttpClient.newHttpClient()) {
-            eventually(
-                    () ->
-                            client.send(request, BodyHandlers.discarding()).statusCode() > 499
-                                    && doudou("trace", "--node", web.address())
-                                            .output()
-                                            .contains("no shelf"));
+            eventually(() ->
+                    client.send(request, BodyHandlers.discarding()).statusCode() > 499
+                            && doudou("trace", "--node", web.address())
+                                    .output()
+                                    .contains("no shelf"));
         }
-        eventually(
-                () ->
-                        doudou("trace", "order-7", "--node", web.address())
-                                        .output()
-                                        .lines()
-                                        .filter(line -> line.startsWith("|"))
-                                        .count()
-                                == 3);
+        eventually(() ->
+                doudou("trace", "order-7", "--node", web.address())
+                                .output()
+                                .lines()
+                                .filter(line -> line.startsWith("|"))
+                                .count()
+                        == 3);
         var output = doudou("trace", "order-7", "--node", web.address()).output();
         assertThat(output)
                 .containsSubsequence(

@@ -189,12 +189,8 @@ final class AddedMembers {
             return;
         }
         same.or(() -> writeBack.ofOtherType(now))
-                .ifPresent(
-                        write ->
-                                erased(
-                                        now,
-                                        write,
-                                        same.isPresent() ? Effect.ERASED : Effect.REPLACED));
+                .ifPresent(write ->
+                        erased(now, write, same.isPresent() ? Effect.ERASED : Effect.REPLACED));
     }
 
     private void erased(Member now, Use write, Effect effect) {

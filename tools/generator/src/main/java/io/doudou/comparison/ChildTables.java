@@ -22,15 +22,14 @@ record ChildTables(Matching matching) {
         }
         return owner(child)
                 .filter(Match::hasRules)
-                .map(
-                        owner ->
-                                new Break(
-                                        child.block().name(),
-                                        "is new, and its rows keep their owner from being deleted",
-                                        "Give its foreign key the options \"on delete cascade\"",
-                                        Direction.OLD_READERS,
-                                        owner.uses(),
-                                        owner.location("")));
+                .map(owner ->
+                        new Break(
+                                child.block().name(),
+                                "is new, and its rows keep their owner from being deleted",
+                                "Give its foreign key the options \"on delete cascade\"",
+                                Direction.OLD_READERS,
+                                owner.uses(),
+                                owner.location("")));
     }
 
     /** Empty unless it is a table of children whose owner is still there. */

@@ -134,11 +134,10 @@ public final class Comparison {
     private Location successor(Section old) {
         boolean remains = after.section(old.javaName()).isPresent();
         return matching.added().stream()
-                .filter(
-                        each ->
-                                remains
-                                        ? each.section().javaName().equals(old.javaName())
-                                        : each.section().kind() == old.kind())
+                .filter(each ->
+                        remains
+                                ? each.section().javaName().equals(old.javaName())
+                                : each.section().kind() == old.kind())
                 .map(Operation::location)
                 .findFirst()
                 .orElse(remains ? new Location(old.javaName(), "", "") : Location.NONE);

@@ -48,10 +48,8 @@ public final class Conversions {
     static List<String> recoded(Member old, Member now) {
         var before = codes(old);
         return codes(now).entrySet().stream()
-                .filter(
-                        it ->
-                                !before.getOrDefault(it.getKey(), it.getValue())
-                                        .equals(it.getValue()))
+                .filter(it ->
+                        !before.getOrDefault(it.getKey(), it.getValue()).equals(it.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
     }

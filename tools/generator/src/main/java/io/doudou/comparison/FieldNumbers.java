@@ -45,12 +45,11 @@ public final class FieldNumbers {
         }
         var blocks =
                 section.blocks().stream()
-                        .map(
-                                block ->
-                                        Optional.ofNullable(matches.get(block))
-                                                .or(() -> namesake(released, section, block))
-                                                .map(match -> new FieldNumbers(match).numbered())
-                                                .orElse(block))
+                        .map(block ->
+                                Optional.ofNullable(matches.get(block))
+                                        .or(() -> namesake(released, section, block))
+                                        .map(match -> new FieldNumbers(match).numbered())
+                                        .orElse(block))
                         .toList();
         return section.with(blocks);
     }
@@ -59,10 +58,9 @@ public final class FieldNumbers {
     private static Contract related(Contract released, Section section) {
         return Contract.of(
                 released.sections().stream()
-                        .filter(
-                                each ->
-                                        each.name().equals(section.name())
-                                                || each.javaName().equals(section.javaName()))
+                        .filter(each ->
+                                each.name().equals(section.name())
+                                        || each.javaName().equals(section.javaName()))
                         .toList());
     }
 
@@ -77,15 +75,12 @@ public final class FieldNumbers {
      */
     private static Optional<Match> namesake(Contract released, Section section, Block block) {
         return released.sections().stream()
-                .filter(
-                        old ->
-                                old.kind() != Section.Kind.TABLE
-                                        && section.kind() != Section.Kind.TABLE)
+                .filter(old ->
+                        old.kind() != Section.Kind.TABLE && section.kind() != Section.Kind.TABLE)
                 .filter(old -> old.packageName().equals(section.packageName()))
-                .flatMap(
-                        old ->
-                                old.type(block.name()).stream()
-                                        .map(type -> new Match(old, type, section, block)))
+                .flatMap(old ->
+                        old.type(block.name()).stream()
+                                .map(type -> new Match(old, type, section, block)))
                 .filter(match -> match.before.kind() == block.kind())
                 .max(Comparator.comparingInt(FieldNumbers::likeness));
     }

@@ -65,11 +65,9 @@ final class Match {
         return (before.kind() == Block.Kind.SEALED || !isInSet())
                 && references.stream()
                         .map(Reference::member)
-                        .noneMatch(
-                                each ->
-                                        each.kind() == Member.Kind.COLUMN
-                                                || each.type()
-                                                        .contains("map-by-" + before.name() + "<"));
+                        .noneMatch(each ->
+                                each.kind() == Member.Kind.COLUMN
+                                        || each.type().contains("map-by-" + before.name() + "<"));
     }
 
     /** Whether it is an element of a set, or a part of one. */

@@ -54,11 +54,9 @@ final class Matching {
         var byKey = new HashMap<List<String>, Operation>();
         later.forEach(each -> each.keys().forEach(key -> byKey.putIfAbsent(key, each)));
         var earlier = operations(before);
-        earlier.forEach(
-                old ->
-                        earlierByName.put(
-                                List.of(old.section().javaName(), old.block().name()),
-                                old.block()));
+        earlier.forEach(old ->
+                earlierByName.put(
+                        List.of(old.section().javaName(), old.block().name()), old.block()));
         earlier.forEach(old -> match(old, byKey));
         var matched = matches.stream().map(each -> each.location("")).collect(Collectors.toSet());
         added = later.stream().filter(each -> !matched.contains(each.location())).toList();
@@ -73,10 +71,8 @@ final class Matching {
 
     static List<Operation> operations(Contract contract) {
         return contract.sections().stream()
-                .flatMap(
-                        section ->
-                                section.operations().stream()
-                                        .map(each -> new Operation(section, each)))
+                .flatMap(section ->
+                        section.operations().stream().map(each -> new Operation(section, each)))
                 .toList();
     }
 
@@ -140,10 +136,8 @@ final class Matching {
     /** The uses of a type in all interfaces of its service. */
     List<Use> usesInService(Match type) {
         return matches.stream()
-                .filter(
-                        each ->
-                                each.before.isType()
-                                        && each.before.name().equals(type.before.name()))
+                .filter(each ->
+                        each.before.isType() && each.before.name().equals(type.before.name()))
                 .filter(each -> each.oldSection.name().equals(type.oldSection.name()))
                 .flatMap(each -> each.uses().stream())
                 .toList();

@@ -39,15 +39,14 @@ record MemberPairs(List<Pair> pairs, List<Member> removed, List<Member> added) {
         var later = match.after.present();
         match.before
                 .present()
-                .forEach(
-                        (key, old) -> {
-                            var same = later.remove(key);
-                            if (same == null) {
-                                members.removed.add(old);
-                            } else {
-                                members.pairs.add(new Pair(old, same));
-                            }
-                        });
+                .forEach((key, old) -> {
+                    var same = later.remove(key);
+                    if (same == null) {
+                        members.removed.add(old);
+                    } else {
+                        members.pairs.add(new Pair(old, same));
+                    }
+                });
         members.added.addAll(later.values());
         members.pair(MemberPairs::isMoved);
         members.pair(pair -> isRenamed(pair, match) && pair.hasSimilarNames());
@@ -61,12 +60,11 @@ record MemberPairs(List<Pair> pairs, List<Member> removed, List<Member> added) {
                     .map(each -> new Pair(old, each))
                     .filter(isSame)
                     .findFirst()
-                    .ifPresent(
-                            pair -> {
-                                pairs.add(pair);
-                                removed.remove(old);
-                                added.remove(pair.after());
-                            });
+                    .ifPresent(pair -> {
+                        pairs.add(pair);
+                        removed.remove(old);
+                        added.remove(pair.after());
+                    });
         }
     }
 

@@ -50,14 +50,11 @@ public record MovedRoute(String name, String service) {
                 services.stream()
                         .filter(it -> takesOver(it, old, method, today))
                         .findFirst()
-                        .ifPresent(
-                                it ->
-                                        parts.add(
-                                                new MovedRoute(
-                                                        isWhole
-                                                                ? old.simpleName()
-                                                                : old.nameOf(method),
-                                                        it.name())));
+                        .ifPresent(it ->
+                                parts.add(
+                                        new MovedRoute(
+                                                isWhole ? old.simpleName() : old.nameOf(method),
+                                                it.name())));
             }
             if (!isWhole || parts.size() == old.operations().size()) {
                 moved.addAll(parts);
@@ -84,22 +81,17 @@ public record MovedRoute(String name, String service) {
             for (var method : old.operations()) {
                 others.stream()
                         .flatMap(it -> it.sections().stream())
-                        .forEach(
-                                service ->
-                                        successors(service, old, method, today)
-                                                .flatMap(List::stream)
-                                                .forEach(
-                                                        it ->
-                                                                lines.add(
-                                                                        "%s%s%s, where %s"
-                                                                                .formatted(
-                                                                                        old.nameOf(
-                                                                                                method),
-                                                                                        MOVED,
-                                                                                        service
-                                                                                                .name(),
-                                                                                        it
-                                                                                                .summary()))));
+                        .forEach(service ->
+                                successors(service, old, method, today)
+                                        .flatMap(List::stream)
+                                        .forEach(it ->
+                                                lines.add(
+                                                        "%s%s%s, where %s"
+                                                                .formatted(
+                                                                        old.nameOf(method),
+                                                                        MOVED,
+                                                                        service.name(),
+                                                                        it.summary()))));
             }
         }
         return lines;
@@ -118,15 +110,13 @@ public record MovedRoute(String name, String service) {
             return Stream.empty();
         }
         return service.operations().stream()
-                .filter(
-                        it ->
-                                it.has(Attribute.PUBLIC)
-                                        && RoutePatterns.of(it).equals(RoutePatterns.of(method)))
+                .filter(it ->
+                        it.has(Attribute.PUBLIC)
+                                && RoutePatterns.of(it).equals(RoutePatterns.of(method)))
                 .map(it -> new Block(it.kind(), method.name(), it.attributes(), it.members()))
-                .map(
-                        it ->
-                                Changes.of(alone(old, method, old), alone(old, it, service), today)
-                                        .refused());
+                .map(it ->
+                        Changes.of(alone(old, method, old), alone(old, it, service), today)
+                                .refused());
     }
 
     /** A contract of one method under the names of a section, with the types of another. */

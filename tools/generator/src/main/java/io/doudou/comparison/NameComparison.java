@@ -33,12 +33,11 @@ public final class NameComparison {
                                     what + ", so its waiting events are not handled",
                                     Use.Role.EVENT));
             case JOB ->
-                    successor.map(
-                            _ ->
-                                    found(
-                                            old,
-                                            what + ", so an old and a new node both run it",
-                                            Use.Role.STORED));
+                    successor.map(_ ->
+                            found(
+                                    old,
+                                    what + ", so an old and a new node both run it",
+                                    Use.Role.STORED));
         };
     }
 

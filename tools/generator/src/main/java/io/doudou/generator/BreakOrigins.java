@@ -41,11 +41,9 @@ final class BreakOrigins {
             return Origin.NONE;
         }
         return recorded(described, location)
-                .or(
-                        () ->
-                                recorded(
-                                        described,
-                                        new Location(location.javaName(), location.block(), "")))
+                .or(() ->
+                        recorded(
+                                described, new Location(location.javaName(), location.block(), "")))
                 .or(() -> declared(described.model(), location))
                 .or(() -> source(location.javaName()))
                 .<Origin>map(ElementOrigin::new)
@@ -65,15 +63,13 @@ final class BreakOrigins {
         }
         return Optional.ofNullable(element.getEnclosingElement())
                 .flatMap(this::inThisRound)
-                .flatMap(
-                        owner ->
-                                part(
-                                        owner,
-                                        each ->
-                                                each.getKind() == element.getKind()
-                                                        && each.getSimpleName()
-                                                                .contentEquals(
-                                                                        element.getSimpleName())));
+                .flatMap(owner ->
+                        part(
+                                owner,
+                                each ->
+                                        each.getKind() == element.getKind()
+                                                && each.getSimpleName()
+                                                        .contentEquals(element.getSimpleName())));
     }
 
     private Optional<Element> declared(Service model, Location location) {

@@ -36,10 +36,9 @@ abstract class CallScanner extends BodyScanner {
     /** The lambdas and method references among the arguments of a call. */
     static List<TreePath> tasksOf(TreePath start) {
         return Paths.argumentsOf(start).stream()
-                .filter(
-                        it ->
-                                it.getLeaf() instanceof LambdaExpressionTree
-                                        || it.getLeaf() instanceof MemberReferenceTree)
+                .filter(it ->
+                        it.getLeaf() instanceof LambdaExpressionTree
+                                || it.getLeaf() instanceof MemberReferenceTree)
                 .toList();
     }
 

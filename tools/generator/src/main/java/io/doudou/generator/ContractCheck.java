@@ -90,12 +90,9 @@ final class ContractCheck {
     List<TypeElement> tables(Set<String> roots) throws IOException {
         return current(roots).sections().stream()
                 .filter(it -> it.kind() == Section.Kind.TABLE)
-                .flatMap(
-                        it ->
-                                Stream.ofNullable(
-                                        environment
-                                                .getElementUtils()
-                                                .getTypeElement(it.javaName())))
+                .flatMap(it ->
+                        Stream.ofNullable(
+                                environment.getElementUtils().getTypeElement(it.javaName())))
                 .toList();
     }
 

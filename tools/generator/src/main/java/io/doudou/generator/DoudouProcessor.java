@@ -201,10 +201,8 @@ public final class DoudouProcessor extends AbstractProcessor {
 
     private List<TypeElement> outdated() {
         return folders.classes()
-                .map(
-                        classes ->
-                                new OutdatedTypes(elements(), classes, folders::sources)
-                                        .after(roots))
+                .map(classes ->
+                        new OutdatedTypes(elements(), classes, folders::sources).after(roots))
                 .orElse(List.of());
     }
 
@@ -212,10 +210,9 @@ public final class DoudouProcessor extends AbstractProcessor {
     private void checkMigrations(List<TypeElement> added, Reporter reporter) throws IOException {
         var place =
                 Nesting.withNested(added)
-                        .filter(
-                                type ->
-                                        Annotations.has(type, TypeGenerator.TABLE)
-                                                || DefaultsFiles.isProgram(type))
+                        .filter(type ->
+                                Annotations.has(type, TypeGenerator.TABLE)
+                                        || DefaultsFiles.isProgram(type))
                         .findFirst();
         var resources = place.flatMap(folders::resources);
         if (resources.isPresent()) {
@@ -303,9 +300,8 @@ public final class DoudouProcessor extends AbstractProcessor {
         }
         for (var records : byModule.values()) {
             SharedTables.undeclared(records)
-                    .forEach(
-                            (record, message) ->
-                                    generator.reporter().report(kind, message + note, record));
+                    .forEach((record, message) ->
+                            generator.reporter().report(kind, message + note, record));
         }
     }
 

@@ -99,12 +99,9 @@ final class DroppedStatements extends BodyScanner {
         return type instanceof DeclaredType
                 && Stream.of("org.jooq.Query", "org.jooq.Batch")
                         .map(environment.getElementUtils()::getTypeElement)
-                        .anyMatch(
-                                it ->
-                                        it != null
-                                                && environment
-                                                        .getTypeUtils()
-                                                        .isSubtype(type, it.asType()));
+                        .anyMatch(it ->
+                                it != null
+                                        && environment.getTypeUtils().isSubtype(type, it.asType()));
     }
 
     private boolean returnsNothing(@Nullable TypeMirror function) {

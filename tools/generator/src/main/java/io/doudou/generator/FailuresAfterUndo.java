@@ -65,10 +65,9 @@ final class FailuresAfterUndo {
         if (scanner.nameOf(call).equals("java.util.Optional.orElseThrow")) {
             // Without an exception of its own, it mostly unwraps a variable that was tested.
             Paths.receiverOf(call)
-                    .filter(
-                            it ->
-                                    !method.getParameters().isEmpty()
-                                            || !(it.getLeaf() instanceof IdentifierTree))
+                    .filter(it ->
+                            !method.getParameters().isEmpty()
+                                    || !(it.getLeaf() instanceof IdentifierTree))
                     .ifPresent(it -> checkCause(call, it));
         } else if (endsWithThrow(method)) {
             undone.before(call.getParentPath(), reportingUndo(call));
@@ -109,11 +108,8 @@ final class FailuresAfterUndo {
     private List<ExecutableElement> methodsBehind(TreePath code) {
         return scanner.assignments().behind(code, this::isInputOfOtherWork).stream()
                 .map(scanner.trees::getElement)
-                .flatMap(
-                        it ->
-                                it instanceof ExecutableElement method
-                                        ? Stream.of(method)
-                                        : Stream.empty())
+                .flatMap(it ->
+                        it instanceof ExecutableElement method ? Stream.of(method) : Stream.empty())
                 .filter(scanner::isOfProgram)
                 .distinct()
                 .toList();

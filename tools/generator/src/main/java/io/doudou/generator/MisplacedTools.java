@@ -25,12 +25,11 @@ final class MisplacedTools {
             if (annotation.getQualifiedName().contentEquals(TOOL)) {
                 round.getElementsAnnotatedWith(annotation).stream()
                         .filter(method -> !mayHaveRoute(method))
-                        .forEach(
-                                method ->
-                                        messager.printError(
-                                                "this method has no route: put @Tool on an abstract"
-                                                        + " method of a @Service interface",
-                                                method));
+                        .forEach(method ->
+                                messager.printError(
+                                        "this method has no route: put @Tool on an abstract"
+                                                + " method of a @Service interface",
+                                        method));
             }
         }
     }

@@ -66,23 +66,19 @@ final class Origins {
         boolean hasExecutor =
                 scanner.trees.getElement(call) instanceof ExecutableElement method
                         && method.getParameters().stream()
-                                .anyMatch(
-                                        it ->
-                                                it.asType()
-                                                        .toString()
-                                                        .equals("java.util.concurrent.Executor"));
+                                .anyMatch(it ->
+                                        it.asType()
+                                                .toString()
+                                                .equals("java.util.concurrent.Executor"));
         return !hasExecutor || isOwnExecutor(argumentsOf(call).getLast());
     }
 
     /** Whether a stage gets a function whose code is not written in its place. */
     boolean hasFunctionInVariable(TreePath stage) {
         return argumentsOf(stage).stream()
-                .anyMatch(
-                        it ->
-                                scanner.trees.getElement(it) instanceof VariableElement variable
-                                        && IS_FUNCTION
-                                                .matcher(variable.asType().toString())
-                                                .lookingAt());
+                .anyMatch(it ->
+                        scanner.trees.getElement(it) instanceof VariableElement variable
+                                && IS_FUNCTION.matcher(variable.asType().toString()).lookingAt());
     }
 
     /** Whether a stage gets any other function than a lambda, a reference or the identity. */

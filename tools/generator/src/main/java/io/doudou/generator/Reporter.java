@@ -36,11 +36,10 @@ record Reporter(
     /** Runs work for the whole module. */
     void guard(Work work) {
         failureOf(work)
-                .ifPresent(
-                        message ->
-                                anyRoot.ifPresentOrElse(
-                                        root -> error(message, root),
-                                        () -> report(Diagnostic.Kind.ERROR, message)));
+                .ifPresent(message ->
+                        anyRoot.ifPresentOrElse(
+                                root -> error(message, root),
+                                () -> report(Diagnostic.Kind.ERROR, message)));
     }
 
     /** Runs work for a type, and reports its failure there: an IDE would only log it. */

@@ -161,11 +161,10 @@ final class TenantCaches extends FlowScanner {
     /** Whether the requests of two tenants visibly may have the same key. */
     private boolean isSharedKey(TreePath key) {
         return assignments().behind(key).stream()
-                .noneMatch(
-                        it ->
-                                namesTenant(it)
-                                        || MAKES_TOKEN.matcher(nameOf(it)).matches()
-                                        || isHelperOfOtherClass(it));
+                .noneMatch(it ->
+                        namesTenant(it)
+                                || MAKES_TOKEN.matcher(nameOf(it)).matches()
+                                || isHelperOfOtherClass(it));
     }
 
     /** It may add the tenant to a key. */
@@ -277,12 +276,11 @@ final class TenantCaches extends FlowScanner {
         return field.getModifiers().contains(Modifier.VOLATILE)
                 || IS_SHARED.matcher(field.asType().toString()).find()
                 || assignments().valuesOf(field).stream()
-                        .anyMatch(
-                                it ->
-                                        it.getLeaf() instanceof NewClassTree made
-                                                && IS_SHARED
-                                                        .matcher(made.getIdentifier().toString())
-                                                        .find());
+                        .anyMatch(it ->
+                                it.getLeaf() instanceof NewClassTree made
+                                        && IS_SHARED
+                                                .matcher(made.getIdentifier().toString())
+                                                .find());
     }
 
     /** Any other object may live only as long as one call. */

@@ -196,12 +196,8 @@ class ForeignEventsTest {
                 cloudEvent("price", "\"data_base64\":\"" + encoded + "\""));
 
         assertThat(calls).containsExactly(TEA_READ, TEA_READ);
-        assertThatThrownBy(
-                        () ->
-                                deliver(
-                                        on("Price"),
-                                        NEW,
-                                        cloudEvent("price", "\"data_base64\":\"?\"")))
+        assertThatThrownBy(() ->
+                        deliver(on("Price"), NEW, cloudEvent("price", "\"data_base64\":\"?\"")))
                 .isInstanceOf(Malformed.class);
     }
 

@@ -214,13 +214,12 @@ class HibernateVerdictTest {
                 var json = position.json.formatted('"' + text + '"');
                 var expected =
                         judges.hibernate(i, json).stream()
-                                .map(
-                                        each ->
-                                                new Problem(
-                                                        each.getPropertyPath()
-                                                                .toString()
-                                                                .replaceFirst("m\\d+\\.", ""),
-                                                        each.getMessage()))
+                                .map(each ->
+                                        new Problem(
+                                                each.getPropertyPath()
+                                                        .toString()
+                                                        .replaceFirst("m\\d+\\.", ""),
+                                                each.getMessage()))
                                 .toList();
                 assertThat(judges.doudou(i, json, position.query.formatted(text)))
                         .isNotEmpty()

@@ -99,14 +99,12 @@ class IncrementalTest {
         var written = compile("UserService.java", "OrderService.java", "Person.java");
 
         assertThat(written).hasSize(26);
-        written.forEach(
-                (file, origins) -> {
-                    var owner =
-                            USER_FILES.contains(file) ? "UserService.java" : "OrderService.java";
-                    assertThat(origins)
-                            .as(file)
-                            .containsExactly(file.endsWith("shop.Person") ? "Person.java" : owner);
-                });
+        written.forEach((file, origins) -> {
+            var owner = USER_FILES.contains(file) ? "UserService.java" : "OrderService.java";
+            assertThat(origins)
+                    .as(file)
+                    .containsExactly(file.endsWith("shop.Person") ? "Person.java" : owner);
+        });
     }
 
     @Test

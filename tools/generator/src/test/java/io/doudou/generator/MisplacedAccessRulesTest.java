@@ -40,12 +40,10 @@ class MisplacedAccessRulesTest {
         var problems = Compilation.of(compiler, List.of(service, loans), folder).problems();
 
         assertThat(problems)
-                .anyMatch(
-                        line ->
-                                line.startsWith("Loans.java")
-                                        && line.endsWith(
-                                                "put @RolesAllowed on the interface"
-                                                        + " LoanService"));
+                .anyMatch(line ->
+                        line.startsWith("Loans.java")
+                                && line.endsWith(
+                                        "put @RolesAllowed on the interface" + " LoanService"));
     }
 
     @Test

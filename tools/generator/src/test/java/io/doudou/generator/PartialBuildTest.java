@@ -201,11 +201,8 @@ class PartialBuildTest {
         assertThat(Compilation.files(classes, ".class"))
                 .filteredOn(file -> file.toString().matches(".*Orders[A-Z]\\w+(\\$\\D+)?.class"))
                 .hasSizeGreaterThan(4)
-                .allSatisfy(
-                        file ->
-                                assertThat(file)
-                                        .content(ISO_8859_1)
-                                        .contains("Lio/doudou/api/Generated;"));
+                .allSatisfy(file ->
+                        assertThat(file).content(ISO_8859_1).contains("Lio/doudou/api/Generated;"));
     }
 
     private Path source(String type) {

@@ -136,11 +136,9 @@ class TwoEventVersionsTest {
 
         assertThat(read("FIRST", fiveBillion)).contains("id=5000000000");
         assertThat(read("NARROW", protobuf("08ffffffffffffffffff01"))).contains("id=-1");
-        assertThatThrownBy(
-                        () ->
-                                Encodings.protobuf()
-                                        .readAnswer(
-                                                shape, fiveBillion.body(), codec, new Problems()))
+        assertThatThrownBy(() ->
+                        Encodings.protobuf()
+                                .readAnswer(shape, fiveBillion.body(), codec, new Problems()))
                 .hasMessageContaining("more than 32 bits for id");
     }
 

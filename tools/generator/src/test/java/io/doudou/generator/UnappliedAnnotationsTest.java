@@ -58,10 +58,9 @@ class UnappliedAnnotationsTest {
         Compilation.of(JAVAC, SOURCES.resolve("library"), output);
         var without =
                 Stream.of(Compilation.classPath(output).split(File.pathSeparator))
-                        .filter(
-                                each ->
-                                        !each.contains("jackson-annotations")
-                                                && !each.contains("spring-security"))
+                        .filter(each ->
+                                !each.contains("jackson-annotations")
+                                        && !each.contains("spring-security"))
                         .collect(Collectors.joining(File.pathSeparator));
         var readers = List.of(SOURCES.resolve("program/Readers.java"));
         assertThat(

@@ -87,11 +87,10 @@ final class AccessRules {
         var security = own.exists() ? own : root.at("security");
         if (!isList(security)
                 || !security.items().stream()
-                        .allMatch(
-                                each ->
-                                        each.isMap()
-                                                && each.members().values().stream()
-                                                        .allMatch(AccessRules::isList))) {
+                        .allMatch(each ->
+                                each.isMap()
+                                        && each.members().values().stream()
+                                                .allMatch(AccessRules::isList))) {
             throw new DocumentProblem(
                     security.location()
                             + " must be a list of schemes with their scopes, such as [{oauth:"
@@ -160,12 +159,9 @@ final class AccessRules {
         var role =
                 prefix
                         + UNSAFE.matcher(name)
-                                .replaceAll(
-                                        found ->
-                                                URLEncoder.encode(
-                                                                found.group(),
-                                                                StandardCharsets.UTF_8)
-                                                        .replace("+", "%20"));
+                                .replaceAll(found ->
+                                        URLEncoder.encode(found.group(), StandardCharsets.UTF_8)
+                                                .replace("+", "%20"));
         granted.add(role);
         return role;
     }

@@ -100,11 +100,10 @@ final class CallerMembers {
                             each -> all.putIfAbsent(each, record.node().at("properties").at(each)));
         }
         all.entrySet()
-                .removeIf(
-                        each ->
-                                marks.containsKey(each.getKey())
-                                        ? marks.get(each.getKey()).isFixed()
-                                        : isUnused(record, each.getValue()));
+                .removeIf(each ->
+                        marks.containsKey(each.getKey())
+                                ? marks.get(each.getKey()).isFixed()
+                                : isUnused(record, each.getValue()));
         return all;
     }
 

@@ -297,9 +297,8 @@ final class ClientResults {
                 response.target()
                         .at("headers")
                         .members()
-                        .forEach(
-                                (name, each) ->
-                                        headers.putIfAbsent(name.toLowerCase(Locale.ROOT), each));
+                        .forEach((name, each) ->
+                                headers.putIfAbsent(name.toLowerCase(Locale.ROOT), each));
             }
             return headers;
         }

@@ -141,11 +141,10 @@ final class Discriminators {
         var taken = new HashSet<Json>();
         return records.stream()
                 .map(each -> of(each).get(member))
-                .allMatch(
-                        mark ->
-                                mark != null
-                                        && mark.isTag()
-                                        && mark.values().stream().allMatch(taken::add));
+                .allMatch(mark ->
+                        mark != null
+                                && mark.isTag()
+                                && mark.values().stream().allMatch(taken::add));
     }
 
     /** The records of a choice, including those of choices within it. */

@@ -104,10 +104,9 @@ final class ErrorValues {
 
         boolean has(Set<String> names) {
             return type.components().stream()
-                    .anyMatch(
-                            each ->
-                                    names.contains(normalizedName(each))
-                                            && each.type().neverNull().text().equals("String"));
+                    .anyMatch(each ->
+                            names.contains(normalizedName(each))
+                                    && each.type().neverNull().text().equals("String"));
         }
     }
 
@@ -175,13 +174,12 @@ final class ErrorValues {
                 };
         return Optional.of(collector)
                 .filter(each -> !each.isEmpty())
-                .map(
-                        each ->
-                                indented(
-                                        "fault.reasons().stream()\n.collect("
-                                                + collectors
-                                                + indented(each)
-                                                + ")"));
+                .map(each ->
+                        indented(
+                                "fault.reasons().stream()\n.collect("
+                                        + collectors
+                                        + indented(each)
+                                        + ")"));
     }
 
     private static Optional<String> text(String word, Owner owner) {
@@ -212,10 +210,9 @@ final class ErrorValues {
         }
         var each = new Owner(owner.type(), owner.name(), "each", owner.depth());
         return (isText ? Optional.of("each.sentence()") : instance(element, each))
-                .map(
-                        instance ->
-                                "fault.reasons().stream()\n        .map(each -> %s)\n        .toList()"
-                                        .formatted(indented(instance)));
+                .map(instance ->
+                        "fault.reasons().stream()\n        .map(each -> %s)\n        .toList()"
+                                .formatted(indented(instance)));
     }
 
     /** A new record, also the first of a sealed interface, or an enum constant; else empty. */

@@ -32,11 +32,10 @@ final class ExampleFit {
                     : Stream.of(value);
         }
         return scalarType(schema).stream()
-                .filter(
-                        type ->
-                                values.scalar(value, type)
-                                        .filter(text -> values.allows(text, type))
-                                        .isEmpty())
+                .filter(type ->
+                        values.scalar(value, type)
+                                .filter(text -> values.allows(text, type))
+                                .isEmpty())
                 .map(_ -> value);
     }
 
@@ -46,19 +45,16 @@ final class ExampleFit {
         var missing =
                 schema.required().stream()
                         .sorted()
-                        .filter(
-                                name ->
-                                        properties.containsKey(name)
-                                                && needsValue(properties.get(name)))
+                        .filter(name ->
+                                properties.containsKey(name) && needsValue(properties.get(name)))
                         .map(object::at)
                         .filter(each -> !each.exists());
         var present =
                 object.members().entrySet().stream()
-                        .flatMap(
-                                each ->
-                                        misfits(
-                                                each.getValue(),
-                                                properties.getOrDefault(each.getKey(), others)));
+                        .flatMap(each ->
+                                misfits(
+                                        each.getValue(),
+                                        properties.getOrDefault(each.getKey(), others)));
         return Stream.concat(present, missing);
     }
 

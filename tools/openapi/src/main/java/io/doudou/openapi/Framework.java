@@ -22,10 +22,8 @@ enum Framework {
         boolean isSpring =
                 root.at("info").text("title").equals("OpenAPI definition")
                         || root.at("servers").items().stream()
-                                .anyMatch(
-                                        each ->
-                                                each.text("description")
-                                                        .equals("Generated server url"))
+                                .anyMatch(each ->
+                                        each.text("description").equals("Generated server url"))
                         || root.at("paths")
                                 .resolvedMembers()
                                 .flatMap(Node::resolvedMembers)

@@ -119,11 +119,10 @@ final class Logins {
     /** The supported schemes of a requirement in a row. */
     private String setting(Node requirement) {
         return requirement.members().values().stream()
-                .flatMap(
-                        use ->
-                                login(use) instanceof Supported login
-                                        ? Stream.of(login.setting())
-                                        : Stream.<String>empty())
+                .flatMap(use ->
+                        login(use) instanceof Supported login
+                                ? Stream.of(login.setting())
+                                : Stream.<String>empty())
                 .distinct()
                 .collect(Collectors.joining(" "));
     }
@@ -148,10 +147,9 @@ final class Logins {
     static Stream<Node> authorizationParameters(Node owner) {
         return owner.at("parameters").items().stream()
                 .flatMap(each -> each.resolved().stream())
-                .filter(
-                        each ->
-                                each.text("in").equals("header")
-                                        && each.text("name").equalsIgnoreCase("Authorization"));
+                .filter(each ->
+                        each.text("in").equals("header")
+                                && each.text("name").equalsIgnoreCase("Authorization"));
     }
 
     private String outcome(boolean hasNoOther) {

@@ -50,10 +50,9 @@ record Media(Kind kind, String name, String type, Node schema) {
         return all(content).stream()
                 .min(
                         Comparator.<Media, Kind>comparing(Media::kind)
-                                .thenComparing(
-                                        each ->
-                                                !each.type().equals("application/json")
-                                                        && !each.type().equals(URLENCODED)))
+                                .thenComparing(each ->
+                                        !each.type().equals("application/json")
+                                                && !each.type().equals(URLENCODED)))
                 .orElseThrow();
     }
 
@@ -68,11 +67,8 @@ record Media(Kind kind, String name, String type, Node schema) {
                         || (preferred.kind() == Kind.TEXT && isBinary(preferred.schema()));
         var wanted = preferred.kind() == Kind.JSON ? Kind.JSON : Kind.BINARY;
         return all(content).stream()
-                .filter(
-                        each ->
-                                isMisfit
-                                        && each.kind() == wanted
-                                        && !each.type().equals(JSON_PATCH))
+                .filter(each ->
+                        isMisfit && each.kind() == wanted && !each.type().equals(JSON_PATCH))
                 .findFirst()
                 .orElse(preferred);
     }
@@ -113,10 +109,9 @@ record Media(Kind kind, String name, String type, Node schema) {
                 .flatMap(Node::resolvedMembers)
                 .flatMap(Media::bodies)
                 .map(body -> all(body.at("content").members()))
-                .anyMatch(
-                        all ->
-                                xmlType(all).isPresent()
-                                        && all.stream().anyMatch(each -> each.kind() == Kind.JSON));
+                .anyMatch(all ->
+                        xmlType(all).isPresent()
+                                && all.stream().anyMatch(each -> each.kind() == Kind.JSON));
     }
 
     private static Stream<Node> bodies(Node operation) {

@@ -139,14 +139,13 @@ final class MergedMembers {
         for (var flag : List.of("nullable", "writeOnly", "readOnly")) {
             var set =
                     all.stream()
-                            .filter(
-                                    each ->
-                                            SchemaUses.has(each, flag)
-                                                    || (flag.equals("nullable")
-                                                            && each.resolved()
-                                                                    .map(Schema::of)
-                                                                    .filter(Schema::isNullable)
-                                                                    .isPresent()))
+                            .filter(each ->
+                                    SchemaUses.has(each, flag)
+                                            || (flag.equals("nullable")
+                                                    && each.resolved()
+                                                            .map(Schema::of)
+                                                            .filter(Schema::isNullable)
+                                                            .isPresent()))
                             .count();
             if (flag.equals("readOnly") ? set == all.size() : set > 0) {
                 flagged = flagged.with(flag, Json.Literal.TRUE);
@@ -196,15 +195,14 @@ final class MergedMembers {
 
     private static boolean areAlike(List<Node> all) {
         return all.stream()
-                        .map(
-                                each ->
-                                        List.of(
-                                                each.file(),
-                                                each.value()
-                                                        .copy()
-                                                        .remove("description")
-                                                        .remove("title")
-                                                        .remove("example")))
+                        .map(each ->
+                                List.of(
+                                        each.file(),
+                                        each.value()
+                                                .copy()
+                                                .remove("description")
+                                                .remove("title")
+                                                .remove("example")))
                         .distinct()
                         .count()
                 == 1;

@@ -74,21 +74,16 @@ final class MethodNames {
         }
         var path =
                 segments(operation)
-                        .filter(
-                                segment ->
-                                        !namesakes.stream()
-                                                .allMatch(
-                                                        each ->
-                                                                segments(each)
-                                                                        .anyMatch(segment::equals)))
+                        .filter(segment ->
+                                !namesakes.stream()
+                                        .allMatch(each -> segments(each).anyMatch(segment::equals)))
                         .map(segment -> segment.replace("{", " by "))
                         .collect(Collectors.joining(" "));
         boolean sharesPath =
                 namesakes.stream()
-                        .anyMatch(
-                                each ->
-                                        each.path().equals(operation.path())
-                                                && !each.verb().equals(operation.verb()));
+                        .anyMatch(each ->
+                                each.path().equals(operation.path())
+                                        && !each.verb().equals(operation.verb()));
         var verb = sharesPath ? operation.verb() : "";
         return operation.named(Names.member(operation.name() + " " + path + " " + verb));
     }

@@ -400,14 +400,10 @@ final class Operations {
                     && !schema.properties().isEmpty()
                     && schema.otherMembers().isEmpty()
                     && schema.properties().entrySet().stream()
-                            .noneMatch(
-                                    each ->
-                                            schemas.type(
-                                                                    each.getValue(),
-                                                                    scope.scratch(),
-                                                                    each.getKey())
-                                                            .isObject()
-                                                    || isQuery(each.getKey()));
+                            .noneMatch(each ->
+                                    schemas.type(each.getValue(), scope.scratch(), each.getKey())
+                                                    .isObject()
+                                            || isQuery(each.getKey()));
         }
 
         private boolean isQuery(String name) {

@@ -47,18 +47,15 @@ record Rejections(String status, Optional<Media> errorBody) {
         // Another status is passed on to operations that lack it only if most have it.
         var candidates =
                 all.stream()
-                        .filter(
-                                each ->
-                                        INVALID.contains(each)
-                                                || 2 * Collections.frequency(all, each)
-                                                        > operations.size());
+                        .filter(each ->
+                                INVALID.contains(each)
+                                        || 2 * Collections.frequency(all, each)
+                                                > operations.size());
         var status = mostFrequent(candidates, each -> each);
         var errorBody =
                 mostFrequentBody(operations.stream().flatMap(each -> response(each).stream()))
-                        .or(
-                                () ->
-                                        mostFrequentBody(
-                                                operations.stream().flatMap(Rejections::errors)));
+                        .or(() ->
+                                mostFrequentBody(operations.stream().flatMap(Rejections::errors)));
         return new Rejections(status.orElse(DEFAULT_STATUS), errorBody);
     }
 
@@ -112,11 +109,10 @@ record Rejections(String status, Optional<Media> errorBody) {
                 .map(responses::at)
                 .filter(Node::exists)
                 .findFirst()
-                .or(
-                        () ->
-                                responses.members().values().stream()
-                                        .filter(Rejections::saysInvalid)
-                                        .findFirst())
+                .or(() ->
+                        responses.members().values().stream()
+                                .filter(Rejections::saysInvalid)
+                                .findFirst())
                 .map(each -> each.name().matches("\\d+") ? each.name() : DEFAULT_STATUS);
     }
 

@@ -348,13 +348,12 @@ final class RequestBody {
     private void accountRaw(Node value) {
         value.resolved()
                 .map(Schema::of)
-                .ifPresent(
-                        schema ->
-                                schemas.account(
-                                        value,
-                                        schema,
-                                        schema.type().equals("array")
-                                                ? TypedValue.Kind.LIST
-                                                : TypedValue.Kind.SCALAR));
+                .ifPresent(schema ->
+                        schemas.account(
+                                value,
+                                schema,
+                                schema.type().equals("array")
+                                        ? TypedValue.Kind.LIST
+                                        : TypedValue.Kind.SCALAR));
     }
 }

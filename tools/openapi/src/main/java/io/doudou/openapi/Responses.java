@@ -45,10 +45,9 @@ record Responses(Node node) {
         return all.stream().anyMatch(each -> each.kind() == Media.Kind.JSON)
                 && all.stream().noneMatch(each -> each.kind() == Media.Kind.STREAM)
                 && all.stream()
-                        .anyMatch(
-                                each ->
-                                        each.kind() != Media.Kind.JSON
-                                                || !each.hasSchemaOf(all.getFirst()));
+                        .anyMatch(each ->
+                                each.kind() != Media.Kind.JSON
+                                        || !each.hasSchemaOf(all.getFirst()));
     }
 
     /** Whether a success has no body although its status, unlike 204, does not say so. */

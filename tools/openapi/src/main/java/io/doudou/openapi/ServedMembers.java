@@ -25,12 +25,11 @@ final class ServedMembers {
     Optional<Annotation> discriminator(Schema record) {
         return choices.tagOf(record)
                 .filter(_ -> uses.isUsedAlone(record))
-                .map(
-                        tag ->
-                                "member = %s, value = %s"
-                                        .formatted(
-                                                SourceFile.quoted(tag.member()),
-                                                SourceFile.quoted(tag.value())))
+                .map(tag ->
+                        "member = %s, value = %s"
+                                .formatted(
+                                        SourceFile.quoted(tag.member()),
+                                        SourceFile.quoted(tag.value())))
                 .map(code -> Annotation.ofCode("Discriminator", code));
     }
 

@@ -177,12 +177,11 @@ final class ServedOperations {
                 .findFirst()
                 .filter(each -> value(each.value(), !media.isJsonString()).equals(each.value()))
                 .flatMap(each -> ExampleFit.firstMisfit(each, media.schema()))
-                .ifPresent(
-                        each ->
-                                omissions.add(
-                                        each,
-                                        "does not fit its schema: the mock makes up what is wrong"
-                                                + " or missing"));
+                .ifPresent(each ->
+                        omissions.add(
+                                each,
+                                "does not fit its schema: the mock makes up what is wrong"
+                                        + " or missing"));
         for (var each : Media.all(content)) {
             if (each.isCustomJson() && media.isJsonString()) {
                 omissions.add(

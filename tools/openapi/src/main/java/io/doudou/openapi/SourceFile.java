@@ -378,10 +378,8 @@ final class SourceFile {
         }
         return TYPE_ANNOTATION
                 .matcher(text)
-                .replaceAll(
-                        found ->
-                                Matcher.quoteReplacement(
-                                        text(new Annotation(found.group(1), null, true))));
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(text(new Annotation(found.group(1), null, true))));
     }
 
     private void annotation(Annotation annotation) {

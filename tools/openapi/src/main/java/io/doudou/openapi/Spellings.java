@@ -46,11 +46,10 @@ final class Spellings {
         boolean hasNames = Choices.NAME_MAPS.contains(key) || key.equals("responses");
         var copy = Json.object();
         object.members()
-                .forEach(
-                        (name, each) -> {
-                            boolean isData = !hasNames && Choices.VALUE_KEYWORDS.contains(name);
-                            copy.put(name, isData ? each : normalized(hasNames ? "" : name, each));
-                        });
+                .forEach((name, each) -> {
+                    boolean isData = !hasNames && Choices.VALUE_KEYWORDS.contains(name);
+                    copy.put(name, isData ? each : normalized(hasNames ? "" : name, each));
+                });
         boolean extendsReference =
                 copy.at("$ref") instanceof Json.Text && !copy.at("properties").members().isEmpty();
         return extendsReference ? asAllOf(copy) : copy;

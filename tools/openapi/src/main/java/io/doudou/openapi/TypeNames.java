@@ -88,11 +88,10 @@ record TypeNames(Scope packageScope) {
     private static String constant(Schema schema, String member) {
         return Optional.ofNullable(schema.properties().get(member))
                 .flatMap(Node::resolved)
-                .map(
-                        node ->
-                                node.at("enum").items().size() == 1
-                                        ? node.at("enum").items().getFirst().text()
-                                        : node.text("const"))
+                .map(node ->
+                        node.at("enum").items().size() == 1
+                                ? node.at("enum").items().getFirst().text()
+                                : node.text("const"))
                 .orElse("");
     }
 

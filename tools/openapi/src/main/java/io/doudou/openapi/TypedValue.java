@@ -130,11 +130,8 @@ record TypedValue(Schema schema, Kind kind, boolean isValidated, Choices choices
         return kind == Kind.ENUM
                 && limit.text().matches("\\d{1,9}")
                 && schema.constants().stream()
-                        .allMatch(
-                                each ->
-                                        fits.test(
-                                                each.text().length(),
-                                                Integer.parseInt(limit.text())));
+                        .allMatch(each ->
+                                fits.test(each.text().length(), Integer.parseInt(limit.text())));
     }
 
     private List<Schema> records() {

@@ -100,12 +100,8 @@ final class UnusedKeywords {
                     new StringBuilder(
                             "the generated code does not follow these keywords; correct the"
                                     + " document, or apply them in your own code:");
-            unused.forEach(
-                    (keyword, places) ->
-                            text.append("\n  ")
-                                    .append(keyword)
-                                    .append(" at ")
-                                    .append(some(places)));
+            unused.forEach((keyword, places) ->
+                    text.append("\n  ").append(keyword).append(" at ").append(some(places)));
             omissions.add(text.toString());
         }
     }
@@ -185,15 +181,14 @@ final class UnusedKeywords {
 
     private void check(Node owner, Predicate<String> isFollowed) {
         owner.members()
-                .forEach(
-                        (keyword, value) -> {
-                            if (value.exists()
-                                    && !keyword.startsWith("x-")
-                                    && !DESCRIPTIVE.contains(keyword)
-                                    && !isFollowed.test(keyword)) {
-                                add(keyword, value);
-                            }
-                        });
+                .forEach((keyword, value) -> {
+                    if (value.exists()
+                            && !keyword.startsWith("x-")
+                            && !DESCRIPTIVE.contains(keyword)
+                            && !isFollowed.test(keyword)) {
+                        add(keyword, value);
+                    }
+                });
     }
 
     private void add(String keyword, Node place) {

@@ -104,11 +104,10 @@ final class ValueExamples {
     private static Optional<String> first(List<Node> all, SchemaValues values, JavaType type) {
         boolean isStructure = type.isObject() || type.text().contains("<");
         return all.stream()
-                .map(
-                        each ->
-                                isStructure
-                                        ? SchemaValues.structure(each, type)
-                                        : values.scalar(each, type))
+                .map(each ->
+                        isStructure
+                                ? SchemaValues.structure(each, type)
+                                : values.scalar(each, type))
                 .flatMap(Optional::stream)
                 .filter(text -> !text.isEmpty())
                 .findFirst();

@@ -17,14 +17,12 @@ final class XmlNames {
     static Map<String, Annotation> of(Map<String, Node> properties) {
         var taken = new HashSet<>(properties.keySet());
         var all = new HashMap<String, Annotation>();
-        properties.forEach(
-                (name, property) -> {
-                    var node = property.resolved().orElse(property);
-                    var xmlName = name(node);
-                    boolean isNamed = !xmlName.isEmpty() && taken.add(xmlName);
-                    annotation(isNamed ? xmlName : "", name, node)
-                            .ifPresent(each -> all.put(name, each));
-                });
+        properties.forEach((name, property) -> {
+            var node = property.resolved().orElse(property);
+            var xmlName = name(node);
+            boolean isNamed = !xmlName.isEmpty() && taken.add(xmlName);
+            annotation(isNamed ? xmlName : "", name, node).ifPresent(each -> all.put(name, each));
+        });
         return all;
     }
 

@@ -27,12 +27,11 @@ class KennelTest {
                         "[" + REX + "]");
         try (var kennel = new CalledDocument(CalledDocument.resource(name), folder, responses)) {
             assertThat(kennel.sources().omissions())
-                    .allSatisfy(
-                            each ->
-                                    assertThat(each)
-                                            .matches(
-                                                    ".*( without --headers|same schema as"
-                                                            + " application/json, which is used)"));
+                    .allSatisfy(each ->
+                            assertThat(each)
+                                    .matches(
+                                            ".*( without --headers|same schema as"
+                                                    + " application/json, which is used)"));
             assertThat(kennel.sources().services())
                     .containsExactly("AnimalService", "StoreService", "KeeperService");
 

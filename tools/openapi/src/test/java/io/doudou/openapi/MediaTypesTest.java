@@ -305,10 +305,8 @@ class MediaTypesTest {
         assertThat(api.sources().omissions())
                 .hasSize(4)
                 .anyMatch(each -> each.contains("application/xml is left out"))
-                .anyMatch(
-                        each ->
-                                each.endsWith(
-                                        "as Spring expects: echoWithJson sends a JSON string"));
+                .anyMatch(each ->
+                        each.endsWith("as Spring expects: echoWithJson sends a JSON string"));
     }
 
     private static Object call(String method, Object... arguments) throws Exception {

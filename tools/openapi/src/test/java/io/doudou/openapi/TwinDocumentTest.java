@@ -17,12 +17,11 @@ class TwinDocumentTest {
         assertThat(twin.files()).containsExactlyInAnyOrderEntriesOf(old.files());
         assertThat(twin.omissions())
                 .hasSize(old.omissions().size() + 1)
-                .anySatisfy(
-                        each ->
-                                assertThat(each.toString())
-                                        .endsWith(
-                                                "webhooks is left out: these are requests that the"
-                                                        + " service sends"));
+                .anySatisfy(each ->
+                        assertThat(each.toString())
+                                .endsWith(
+                                        "webhooks is left out: these are requests that the"
+                                                + " service sends"));
     }
 
     @Test

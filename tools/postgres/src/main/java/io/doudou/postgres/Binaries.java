@@ -71,17 +71,14 @@ public final class Binaries {
             throws IOException {
         var archive =
                 PLATFORMS.stream()
-                        .flatMap(
-                                it ->
-                                        Stream.ofNullable(
-                                                loader.getResource("postgres-" + it + ".txz")))
+                        .flatMap(it ->
+                                Stream.ofNullable(loader.getResource("postgres-" + it + ".txz")))
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new IOException(
-                                                "there are no binaries for this machine; add an"
-                                                        + " artifact of io.zonky.test.postgres that"
-                                                        + " fits it"));
+                        .orElseThrow(() ->
+                                new IOException(
+                                        "there are no binaries for this machine; add an"
+                                                + " artifact of io.zonky.test.postgres that"
+                                                + " fits it"));
         var chosen = environment.getOrDefault("XDG_CACHE_HOME", "");
         var cache =
                 chosen.isEmpty()

@@ -62,13 +62,12 @@ public final class SharedServer implements AutoCloseable {
         Files.createDirectories(Folders.createPrivate(folder).resolve(USERS));
         var server = new SharedServer(folder.toRealPath(), binaries);
         Files.writeString(folder.resolve(".gitignore"), "*\n");
-        server.alone(
-                () -> {
-                    server.createIfMissing(isDurable);
-                    server.disownServerOfOtherFolder();
-                    server.startIfStopped(isDurable);
-                    Files.createFile(server.user);
-                });
+        server.alone(() -> {
+            server.createIfMissing(isDurable);
+            server.disownServerOfOtherFolder();
+            server.startIfStopped(isDurable);
+            Files.createFile(server.user);
+        });
         return server;
     }
 
@@ -228,13 +227,12 @@ public final class SharedServer implements AutoCloseable {
     /** Stops the server unless it has another user. That of a killed process does not count. */
     @Override
     public void close() throws IOException {
-        alone(
-                () -> {
-                    if (Files.deleteIfExists(user) && !hasUsers()) {
-                        Files.deleteIfExists(folder.resolve(LocalPostgres.ADDRESS_FILE));
-                        var _ = control("stop", "--mode=fast");
-                    }
-                });
+        alone(() -> {
+            if (Files.deleteIfExists(user) && !hasUsers()) {
+                Files.deleteIfExists(folder.resolve(LocalPostgres.ADDRESS_FILE));
+                var _ = control("stop", "--mode=fast");
+            }
+        });
     }
 
     private boolean hasUsers() throws IOException {

@@ -86,13 +86,10 @@ class SharedServerTest {
                         "alter table tea add price int; insert into tea (name) values ('green');"
                                 + " create extension pg_trgm");
                 for (var table : List.of("tea", "teas")) {
-                    assertThatThrownBy(
-                                    () ->
-                                            execute(
-                                                    url(),
-                                                    "insert into "
-                                                            + table
-                                                            + " (name) values ('black')"))
+                    assertThatThrownBy(() ->
+                                    execute(
+                                            url(),
+                                            "insert into " + table + " (name) values ('black')"))
                             .hasMessageContaining("row-level security");
                 }
             }

@@ -50,11 +50,8 @@ final class CustomOptions {
     }
 
     private void declare(List<FieldDescriptor> extensions, List<Descriptor> messages) {
-        extensions.forEach(
-                each ->
-                        names.put(
-                                key(each.getContainingType(), each.getNumber()),
-                                each.getFullName()));
+        extensions.forEach(each ->
+                names.put(key(each.getContainingType(), each.getNumber()), each.getFullName()));
         messages.forEach(each -> declare(each.getExtensions(), each.getNestedTypes()));
     }
 

@@ -65,10 +65,8 @@ final class Generation {
         var routes = new RoutePlan(named, defaults);
         routes.warnings().forEach(warnings);
         CustomOptions.warnings(wanted, known.values()).forEach(warnings);
-        wanted.forEach(
-                file ->
-                        response.addAllFile(
-                                JavaSourceFiles.of(file, known.values(), defaults, routes)));
+        wanted.forEach(file ->
+                response.addAllFile(JavaSourceFiles.of(file, known.values(), defaults, routes)));
         return response;
     }
 

@@ -122,12 +122,11 @@ record HttpRule(
         return variables().stream()
                 .filter(each -> !isOneValue(fields(each)) || !seen.add(each))
                 .findFirst()
-                .map(
-                        each ->
-                                "{"
-                                        + each
-                                        + "} must occur once, and be a field with one scalar"
-                                        + " value");
+                .map(each ->
+                        "{"
+                                + each
+                                + "} must occur once, and be a field with one scalar"
+                                + " value");
     }
 
     private static boolean isRaw(Descriptor message) {
@@ -181,24 +180,21 @@ record HttpRule(
     /** The path of a plain rule, with the names of Java parameters. */
     String plainPath() {
         return VARIABLE.matcher(path.replaceFirst("/$", ""))
-                .replaceAll(
-                        each ->
-                                "{"
-                                        + Names.component(
-                                                method.getInputType()
-                                                        .findFieldByName(each.group(1)))
-                                        + "}");
+                .replaceAll(each ->
+                        "{"
+                                + Names.component(
+                                        method.getInputType().findFieldByName(each.group(1)))
+                                + "}");
     }
 
     /** The rule as {@code @HttpRules} has it. */
     String annotated() {
         var template =
                 VARIABLE.matcher(path)
-                        .replaceAll(
-                                each ->
-                                        "{"
-                                                + inJson(each.group(1))
-                                                + (each.group(2) == null ? "}" : "=$2}"));
+                        .replaceAll(each ->
+                                "{"
+                                        + inJson(each.group(1))
+                                        + (each.group(2) == null ? "}" : "=$2}"));
         return (verb + " " + template + " " + (body.equals("*") ? body : inJson(body))).strip();
     }
 

@@ -64,11 +64,10 @@ final class Names {
             return "proto";
         }
         return Stream.of(name.split("\\.", -1))
-                .map(
-                        word ->
-                                free(
-                                        word.replaceAll("\\P{javaJavaIdentifierPart}", "_"),
-                                        SourceVersion::isName))
+                .map(word ->
+                        free(
+                                word.replaceAll("\\P{javaJavaIdentifierPart}", "_"),
+                                SourceVersion::isName))
                 .collect(Collectors.joining("."))
                 // Only the JDK may define such packages.
                 .replaceFirst("^java(?=\\.|$)", "java_");
@@ -158,10 +157,9 @@ final class Names {
         var parts = new ArrayList<GenericDescriptor>(message.getFields());
         parts.addAll(message.getRealOneofs());
         parts.sort(
-                Comparator.comparing(
-                        each ->
-                                each instanceof FieldDescriptor field
-                                        && field.getRealContainingOneof() != null));
+                Comparator.comparing(each ->
+                        each instanceof FieldDescriptor field
+                                && field.getRealContainingOneof() != null));
         return among(parts, part, each -> json(each.getName()), Names::isMember);
     }
 

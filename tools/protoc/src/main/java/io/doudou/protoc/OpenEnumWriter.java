@@ -77,9 +77,8 @@ final class OpenEnumWriter {
                 "The constant with this number, or an unrecognized one.",
                 "static " + name + " of(int number)");
         var cases = new StringBuilder("return switch (number) {\n");
-        constants.forEach(
-                (each, constant) ->
-                        cases.append("    case %s -> %s.%s;\n".formatted(each, known, constant)));
+        constants.forEach((each, constant) ->
+                cases.append("    case %s -> %s.%s;\n".formatted(each, known, constant)));
         cases.append("    default -> new %s(number);\n};".formatted(unrecognized));
         cases.toString().lines().forEach(text::line);
         text.close();

@@ -48,13 +48,10 @@ final class RoutePlan {
                 .sorted(Comparator.comparing(FileDescriptor::getName))
                 .flatMap(file -> file.getServices().stream())
                 .flatMap(service -> service.getMethods().stream())
-                .forEach(
-                        method ->
-                                InternalFailure.at(
-                                        method, () -> served.put(method, servedRules(method))));
-        served.forEach(
-                (method, rules) ->
-                        InternalFailure.at(method, () -> routes.put(method, route(method, rules))));
+                .forEach(method ->
+                        InternalFailure.at(method, () -> served.put(method, servedRules(method))));
+        served.forEach((method, rules) ->
+                InternalFailure.at(method, () -> routes.put(method, route(method, rules))));
     }
 
     /** The services of a file; none if it is only imported. */
@@ -78,13 +75,11 @@ final class RoutePlan {
                 warn(rule, "a stream of requests has only one route");
             } else {
                 rule.problem()
-                        .or(
-                                () ->
-                                        claim(rule.key(), method)
-                                                .map(
-                                                        owner ->
-                                                                "it is already the route of "
-                                                                        + owner.getFullName()))
+                        .or(() ->
+                                claim(rule.key(), method)
+                                        .map(owner ->
+                                                "it is already the route of "
+                                                        + owner.getFullName()))
                         .ifPresentOrElse(problem -> warn(rule, problem), () -> served.add(rule));
             }
         }

@@ -260,10 +260,8 @@ final class Writer {
         }
         var others =
                 route.rules().stream()
-                        .map(
-                                rule ->
-                                        "\n\nAlso served at `%s %s`."
-                                                .formatted(rule.verb(), rule.path()))
+                        .map(rule ->
+                                "\n\nAlso served at `%s %s`.".formatted(rule.verb(), rule.path()))
                         .collect(Collectors.joining());
         text.doc((comments.comment(method) + others).strip(), docs);
         if (Types.isOfJdk(method.getOutputType())) {

@@ -147,11 +147,10 @@ class ForeignFilesTest {
                         .asPublic();
         assertThat(Routes.of("hotel", getClass()).routeWithRules(own, "GET /a/*").list())
                 .hasSize(2)
-                .allMatch(
-                        each ->
-                                each.isPublic()
-                                        && each.access().equals(own.access())
-                                        && each.name().equals(own.name()));
+                .allMatch(each ->
+                        each.isPublic()
+                                && each.access().equals(own.access())
+                                && each.name().equals(own.name()));
     }
 
     @Test
@@ -220,13 +219,12 @@ class ForeignFilesTest {
                         Protoc.descriptors(FOREIGN, output, List.of("homeless.proto"))
                                 .getFileList());
         var message = files.values().iterator().next().getMessageTypes().getFirst();
-        assertThatThrownBy(
-                        () ->
-                                InternalFailure.at(
-                                        message,
-                                        () -> {
-                                            throw new IllegalStateException("defect");
-                                        }))
+        assertThatThrownBy(() ->
+                        InternalFailure.at(
+                                message,
+                                () -> {
+                                    throw new IllegalStateException("defect");
+                                }))
                 .hasMessageStartingWith("homeless.proto:3:1: ")
                 .hasMessageContaining("defect");
     }

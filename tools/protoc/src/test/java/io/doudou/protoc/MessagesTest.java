@@ -202,13 +202,12 @@ class MessagesTest {
                         "cut off",
                         "1affffffffffffffffff01",
                         "cut off");
-        messages.forEach(
-                (message, cause) -> {
-                    assertThatThrownBy(() -> note.read(HEX.parseHex(message)))
-                            .isInstanceOf(Malformed.class)
-                            .hasMessageContaining(cause);
-                    assertProblem(() -> note.readJson(replyWithUnknown(message)), cause);
-                });
+        messages.forEach((message, cause) -> {
+            assertThatThrownBy(() -> note.read(HEX.parseHex(message)))
+                    .isInstanceOf(Malformed.class)
+                    .hasMessageContaining(cause);
+            assertProblem(() -> note.readJson(replyWithUnknown(message)), cause);
+        });
     }
 
     @Test
@@ -268,14 +267,11 @@ class MessagesTest {
             String type, @Nullable Object target, String name, Object... arguments)
             throws Exception {
         return Stream.of(classes.loadClass("relay." + type).getMethods())
-                .filter(
-                        each ->
-                                each.getName().equals(name)
-                                        && each.getParameterCount() == arguments.length)
-                .filter(
-                        each ->
-                                arguments.length == 0
-                                        || each.getParameterTypes()[0].isInstance(arguments[0]))
+                .filter(each ->
+                        each.getName().equals(name) && each.getParameterCount() == arguments.length)
+                .filter(each ->
+                        arguments.length == 0
+                                || each.getParameterTypes()[0].isInstance(arguments[0]))
                 .findFirst()
                 .orElseThrow()
                 .invoke(target, arguments);

@@ -21,12 +21,11 @@ final class Main {
                         .register();
         Jex.create()
                 .routing(BeanScope.builder().build().list(Routing.HttpService.class))
-                .filter(
-                        (context, chain) -> {
-                            try (var _ = times.labelValues(context.matchedPath()).startTimer()) {
-                                chain.proceed();
-                            }
-                        })
+                .filter((context, chain) -> {
+                    try (var _ = times.labelValues(context.matchedPath()).startTimer()) {
+                        chain.proceed();
+                    }
+                })
                 .get(
                         "/metrics",
                         context ->

@@ -68,31 +68,28 @@ class Orders {
         var lines = basket.items().stream().map(this::priced).toList();
         var id = customer.getName() + " " + key;
         var request = json.writeValueAsString(basket);
-        return transaction.execute(
-                _ -> {
-                    if (sql.update(
-                                    "insert into inbox (id, request) values (?, ?) on conflict do"
-                                            + " nothing",
-                                    id,
-                                    request)
-                            == 0) {
-                        return sql
-                                .queryForList(
-                                        "select response from inbox where id = ? and request = ?",
-                                        String.class,
-                                        id,
-                                        request)
-                                .stream()
-                                .findFirst()
-                                .orElseThrow(
-                                        () ->
-                                                new ResponseStatusException(
-                                                        HttpStatus.UNPROCESSABLE_CONTENT));
-                    }
-                    var response = json.writeValueAsString(store(customer.getName(), lines));
-                    sql.update("update inbox set response = ? where id = ?", response, id);
-                    return response;
-                });
+        return transaction.execute(_ -> {
+            if (sql.update(
+                            "insert into inbox (id, request) values (?, ?) on conflict do"
+                                    + " nothing",
+                            id,
+                            request)
+                    == 0) {
+                return sql
+                        .queryForList(
+                                "select response from inbox where id = ? and request = ?",
+                                String.class,
+                                id,
+                                request)
+                        .stream()
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new ResponseStatusException(HttpStatus.UNPROCESSABLE_CONTENT));
+            }
+            var response = json.writeValueAsString(store(customer.getName(), lines));
+            sql.update("update inbox set response = ? where id = ?", response, id);
+            return response;
+        });
     }
 
     private Line priced(Item item) {

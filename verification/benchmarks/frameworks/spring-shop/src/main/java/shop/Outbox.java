@@ -101,18 +101,16 @@ class Outbox {
                         (row, _) ->
                                 new Event(row.getString(1), row.getString(2), row.getString(3)));
         if (!events.isEmpty()) {
-            rabbit.invoke(
-                    channel -> {
-                        events.forEach(
-                                it ->
-                                        channel.send(
-                                                it.queue(),
-                                                MessageBuilder.withBody(it.body().getBytes(UTF_8))
-                                                        .setMessageId(it.id())
-                                                        .build()));
-                        channel.waitForConfirmsOrDie(5_000);
-                        return true;
-                    });
+            rabbit.invoke(channel -> {
+                events.forEach(it ->
+                        channel.send(
+                                it.queue(),
+                                MessageBuilder.withBody(it.body().getBytes(UTF_8))
+                                        .setMessageId(it.id())
+                                        .build()));
+                channel.waitForConfirmsOrDie(5_000);
+                return true;
+            });
         }
         return events.size();
     }

@@ -22,23 +22,21 @@ record Payments(JdbcTemplate sql, TransactionTemplate transaction, Outbox outbox
     void pay(Message message) {
         var order = json.readValue(message.getBody(), Shop.OrderPlaced.class);
         var id = message.getMessageProperties().getMessageId();
-        transaction.executeWithoutResult(
-                _ -> {
-                    if (sql.update(
-                                    "insert into inbox (id, request) values (?, '') on conflict do"
-                                            + " nothing",
-                                    id)
-                            == 1) {
-                        boolean approved = order.total().compareTo(LIMIT) <= 0;
-                        sql.update(
-                                "insert into t_payment values (?, ?, ?, ?)",
-                                order.id(),
-                                order.customer(),
-                                order.total(),
-                                approved);
-                        outbox.publish(
-                                "decided", new Shop.Payment(order.id(), order.total(), approved));
-                    }
-                });
+        transaction.executeWithoutResult(_ -> {
+            if (sql.update(
+                            "insert into inbox (id, request) values (?, '') on conflict do"
+                                    + " nothing",
+                            id)
+                    == 1) {
+                boolean approved = order.total().compareTo(LIMIT) <= 0;
+                sql.update(
+                        "insert into t_payment values (?, ?, ?, ?)",
+                        order.id(),
+                        order.customer(),
+                        order.total(),
+                        approved);
+                outbox.publish("decided", new Shop.Payment(order.id(), order.total(), approved));
+            }
+        });
     }
 }

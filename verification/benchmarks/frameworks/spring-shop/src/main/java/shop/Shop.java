@@ -29,12 +29,8 @@ public class Shop {
     SecurityFilterChain security(HttpSecurity http) {
         return http.csrf(it -> it.disable())
                 .sessionManagement(it -> it.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
-                .authorizeHttpRequests(
-                        it ->
-                                it.requestMatchers("/products/**")
-                                        .permitAll()
-                                        .anyRequest()
-                                        .authenticated())
+                .authorizeHttpRequests(it ->
+                        it.requestMatchers("/products/**").permitAll().anyRequest().authenticated())
                 .oauth2ResourceServer(it -> it.jwt(Customizer.withDefaults()))
                 .build();
     }

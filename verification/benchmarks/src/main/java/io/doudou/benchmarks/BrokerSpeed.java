@@ -58,23 +58,21 @@ final class BrokerSpeed implements Rounds {
 
     /** Measures two brokers on the same system, which may be one object; does not close them. */
     static BrokerSpeed of(Broker publisher, Broker subscriber) {
-        return new BrokerSpeed(
-                arrived -> {
-                    var subscription =
-                            subscriber.subscribe(
-                                    TOPIC, _ -> arrived.run(), SubscriptionOptions.defaults());
-                    return new Client() {
-                        @Override
-                        public void publish(byte[] body) {
-                            publisher.publish(TOPIC, Message.of(body));
-                        }
+        return new BrokerSpeed(arrived -> {
+            var subscription =
+                    subscriber.subscribe(TOPIC, _ -> arrived.run(), SubscriptionOptions.defaults());
+            return new Client() {
+                @Override
+                public void publish(byte[] body) {
+                    publisher.publish(TOPIC, Message.of(body));
+                }
 
-                        @Override
-                        public void close() {
-                            subscription.close();
-                        }
-                    };
-                });
+                @Override
+                public void close() {
+                    subscription.close();
+                }
+            };
+        });
     }
 
     /** Waits until the publisher has learned of the subscription. */

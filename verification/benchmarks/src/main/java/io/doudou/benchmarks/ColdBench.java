@@ -83,13 +83,12 @@ record ColdBench(List<String> parts, ColdPlan plan, Report report) {
         peers.values().stream()
                 .mapToDouble(peer -> (double) Math.max(1, peer.high().failed()))
                 .min()
-                .ifPresent(
-                        best ->
-                                ratio(
-                                        "failed",
-                                        "failed at 12 %, to the best peer",
-                                        ours.high().failed() / best,
-                                        0.2));
+                .ifPresent(best ->
+                        ratio(
+                                "failed",
+                                "failed at 12 %, to the best peer",
+                                ours.high().failed() / best,
+                                0.2));
         var quarkus = peers.get("quarkus");
         if (quarkus != null) {
             compareFirst(ours.first(), quarkus.first());

@@ -31,10 +31,8 @@ record ConsoleCost(Plan plan, LoadGenerator generator, Report report) {
                 var on = start(server, settings, true)) {
             var sides = List.of(new Comparison.Side("off", off), new Comparison.Side("on", on));
             // Twice the usual warm-up, because the JIT is still at work after one.
-            sides.forEach(
-                    side ->
-                            generator.run(
-                                    side.server().port(), BenchRequest.getUser(), plan.warm()));
+            sides.forEach(side ->
+                    generator.run(side.server().port(), BenchRequest.getUser(), plan.warm()));
             var results = new Comparison(generator, BenchRequest.getUser()).measure(sides, plan);
             for (var each : results) {
                 report.line("%-8s %s", scenario, each.line());

@@ -172,13 +172,12 @@ record ConsolePageTime(Plan plan, Report report) {
                                 Route.of("Chain", "GET", "/chain", _ -> chain(node, place + 1))
                                         .producingNothing());
         if (hangs) {
-            node.filter(
-                    (request, next) -> {
-                        if (request.path().startsWith("/go-doudou/")) {
-                            Thread.sleep(Duration.ofMinutes(1));
-                        }
-                        return next.handle(request);
-                    });
+            node.filter((request, next) -> {
+                if (request.path().startsWith("/go-doudou/")) {
+                    Thread.sleep(Duration.ofMinutes(1));
+                }
+                return next.handle(request);
+            });
         }
         return node.serve(routes);
     }

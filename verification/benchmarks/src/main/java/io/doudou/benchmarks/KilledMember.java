@@ -101,10 +101,9 @@ final class KilledMember {
         var dead = new TreeSet<>(letters.map(each -> Integer.valueOf(each.text())).toList());
         var wrong =
                 IntStream.range(0, COUNT)
-                        .filter(
-                                each ->
-                                        dead.contains(each) != isBad(each)
-                                                || handled.contains(each) == isBad(each))
+                        .filter(each ->
+                                dead.contains(each) != isBad(each)
+                                        || handled.contains(each) == isBad(each))
                         .boxed()
                         .toList();
         return wrong.isEmpty()

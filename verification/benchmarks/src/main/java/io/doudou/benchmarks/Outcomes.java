@@ -37,11 +37,8 @@ record Outcomes(long beginNanos, List<Outcome> all) {
     double p99Ms() {
         return p99Ms(
                 all.stream()
-                        .map(
-                                call ->
-                                        call.failed()
-                                                ? Arrivals.PATIENCE.toNanos()
-                                                : call.latencyNanos()));
+                        .map(call ->
+                                call.failed() ? Arrivals.PATIENCE.toNanos() : call.latencyNanos()));
     }
 
     private double p99Ms(Stream<Long> nanos) {

@@ -166,11 +166,10 @@ final class RegistrySpeed {
                         Application.with(
                                 Settings.none(),
                                 new Backbone(registry, memory.broker(), memory.transport()))) {
-            caller.callFilter(
-                    (attempt, next) -> {
-                        chosen.setPlain(System.nanoTime());
-                        throw ABORT;
-                    });
+            caller.callFilter((attempt, next) -> {
+                chosen.setPlain(System.nanoTime());
+                throw ABORT;
+            });
             var users = UserServiceClient.of(caller.client(USERS));
             choices(users, chosen, plan.lookUps());
             var nanos = choices(users, chosen, plan.lookUps());

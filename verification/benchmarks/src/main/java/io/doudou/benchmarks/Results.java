@@ -109,11 +109,10 @@ final class Results {
         }
         var dated = DATE.matcher(section).replaceAll(today.toString());
         return FIGURE.matcher(dated)
-                .replaceAll(
-                        cell ->
-                                results.containsKey(cell.group(2))
-                                        ? results.get(cell.group(2)) + "$1"
-                                        : "$0");
+                .replaceAll(cell ->
+                        results.containsKey(cell.group(2))
+                                ? results.get(cell.group(2)) + "$1"
+                                : "$0");
     }
 
     private static String rounded(String value) {

@@ -54,17 +54,16 @@ final class RoundTrips implements AutoCloseable {
                 .start(() -> copy(server, client, () -> hasResponded.set(true)));
         Thread.ofPlatform()
                 .daemon()
-                .start(
-                        () ->
-                                copy(
-                                        client,
-                                        server,
-                                        () -> {
-                                            if (hasResponded.getAndSet(false)) {
-                                                count.increment();
-                                                Pause.of(delay);
-                                            }
-                                        }));
+                .start(() ->
+                        copy(
+                                client,
+                                server,
+                                () -> {
+                                    if (hasResponded.getAndSet(false)) {
+                                        count.increment();
+                                        Pause.of(delay);
+                                    }
+                                }));
     }
 
     private static void copy(Socket from, Socket to, Runnable beforeWrite) {

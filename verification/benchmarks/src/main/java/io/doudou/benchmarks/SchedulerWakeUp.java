@@ -74,13 +74,12 @@ final class SchedulerWakeUp {
         var computing = new CountDownLatch(carriers);
         long end = System.nanoTime() + 5 * WAIT_MAX.toNanos();
         for (int i = 0; i < carriers; i++) {
-            Thread.startVirtualThread(
-                    () -> {
-                        computing.countDown();
-                        while (end - System.nanoTime() > 0) {
-                            Thread.onSpinWait();
-                        }
-                    });
+            Thread.startVirtualThread(() -> {
+                computing.countDown();
+                while (end - System.nanoTime() > 0) {
+                    Thread.onSpinWait();
+                }
+            });
         }
         if (!computing.await(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new IllegalStateException("the computing threads did not start");

@@ -97,11 +97,10 @@ final class SelectionCost {
         with.accept("smooth_weighted", Selector.smoothWeighted());
         with.accept("least_loaded", Selector.leastLoaded());
         var keyed = CallScope.NONE.with("x-user-id", "john");
-        keyed.call(
-                () -> {
-                    with.accept("consistent_hash", Selector.consistentHash("x-user-id"));
-                    return null;
-                });
+        keyed.call(() -> {
+            with.accept("consistent_hash", Selector.consistentHash("x-user-id"));
+            return null;
+        });
     }
 
     private void measureCalls(String name, Client client, String procedure) {

@@ -151,12 +151,9 @@ record ShapesBench(Plan plan, List<String> wanted, Path folder, Report report) {
     private List<ServerResults> turns(List<Side> sides, List<H2Load> loads) throws IOException {
         var results =
                 sides.stream()
-                        .map(
-                                side ->
-                                        new ServerResults(
-                                                side.name(),
-                                                new ArrayList<>(),
-                                                side.server().residentMb()))
+                        .map(side ->
+                                new ServerResults(
+                                        side.name(), new ArrayList<>(), side.server().residentMb()))
                         .toList();
         for (int turn = 0; turn < plan.slices(); turn++) {
             for (int i = 0; i < sides.size(); i++) {

@@ -53,16 +53,15 @@ record ShopLoad(RunningShop shop) {
                 var _ = customers.submit(() -> orderInTurns(places, isOver));
             }
             try {
-                return measure(
-                        () -> {
-                            for (long end = System.nanoTime() + time.toNanos();
-                                    System.nanoTime() - end < 0;
-                                    Pause.of(Duration.ofMillis(100))) {
-                                int room = (int) Math.max(0, unpaidMax - shop.unpaid());
-                                places.drainPermits();
-                                places.release(room);
-                            }
-                        });
+                return measure(() -> {
+                    for (long end = System.nanoTime() + time.toNanos();
+                            System.nanoTime() - end < 0;
+                            Pause.of(Duration.ofMillis(100))) {
+                        int room = (int) Math.max(0, unpaidMax - shop.unpaid());
+                        places.drainPermits();
+                        places.release(room);
+                    }
+                });
             } finally {
                 isOver.set(true);
                 places.release(CUSTOMERS);
@@ -85,20 +84,18 @@ record ShopLoad(RunningShop shop) {
         var idle = new ConcurrentLinkedDeque<PlainConnection>();
         var connections = new Semaphore(CONNECTIONS_MAX);
         try (var customers = Executors.newVirtualThreadPerTaskExecutor()) {
-            return measure(
-                    () -> {
-                        long start = System.nanoTime();
-                        for (int i = 0; i < perSecond * time.toSeconds(); i++) {
-                            Pause.until(start + (long) (i * 1e9 / perSecond));
-                            if (connections.tryAcquire()) {
-                                customers.execute(
-                                        () -> {
-                                            order(idle);
-                                            connections.release();
-                                        });
-                            }
-                        }
-                    });
+            return measure(() -> {
+                long start = System.nanoTime();
+                for (int i = 0; i < perSecond * time.toSeconds(); i++) {
+                    Pause.until(start + (long) (i * 1e9 / perSecond));
+                    if (connections.tryAcquire()) {
+                        customers.execute(() -> {
+                            order(idle);
+                            connections.release();
+                        });
+                    }
+                }
+            });
         } finally {
             idle.forEach(ShopLoad::close);
         }
@@ -106,23 +103,20 @@ record ShopLoad(RunningShop shop) {
 
     /** Places so many orders while payments cannot be stored, and then waits until all are paid. */
     Period withBacklog(int orders) throws IOException {
-        return measure(
-                () -> {
-                    try (var payments = shop.database().session("payments");
-                            var customers = Executors.newVirtualThreadPerTaskExecutor()) {
-                        payments.run("begin; lock table t_payment");
-                        var idle = new ConcurrentLinkedDeque<PlainConnection>();
-                        for (int i = 0; i < CUSTOMERS; i++) {
-                            customers.execute(
-                                    () ->
-                                            IntStream.range(0, orders / CUSTOMERS)
-                                                    .forEach(_ -> order(idle)));
-                        }
-                    } catch (IOException failure) {
-                        throw new UncheckedIOException(failure);
-                    }
-                    shop.awaitPayments();
-                });
+        return measure(() -> {
+            try (var payments = shop.database().session("payments");
+                    var customers = Executors.newVirtualThreadPerTaskExecutor()) {
+                payments.run("begin; lock table t_payment");
+                var idle = new ConcurrentLinkedDeque<PlainConnection>();
+                for (int i = 0; i < CUSTOMERS; i++) {
+                    customers.execute(
+                            () -> IntStream.range(0, orders / CUSTOMERS).forEach(_ -> order(idle)));
+                }
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+            shop.awaitPayments();
+        });
     }
 
     /** An order that fails shows in what is not paid. */

@@ -49,11 +49,10 @@ final class SteadyEvents implements AutoCloseable {
         this.broker = broker;
         this.topic = topic;
         this.pause = Duration.ofSeconds(1).dividedBy(perSecond);
-        receivers.forEach(
-                each -> {
-                    awaited.put(each, new ConcurrentSkipListSet<>());
-                    newest.put(each, new AtomicLong(FIRST - 1));
-                });
+        receivers.forEach(each -> {
+            awaited.put(each, new ConcurrentSkipListSet<>());
+            newest.put(each, new AtomicLong(FIRST - 1));
+        });
         this.thread = Thread.ofPlatform().name("events").start(this::run);
     }
 

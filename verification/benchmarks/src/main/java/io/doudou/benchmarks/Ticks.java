@@ -11,14 +11,13 @@ final class Ticks implements Feed {
 
     @Override
     public Source<Tick> getTicks(long count, long pauseMicros) {
-        return Source.from(
-                sink -> {
-                    for (long number = 0; number < count; number++) {
-                        sink.put(new Tick(number, System.nanoTime(), TEXT));
-                        if (pauseMicros > 0) {
-                            LockSupport.parkNanos(1000 * pauseMicros);
-                        }
-                    }
-                });
+        return Source.from(sink -> {
+            for (long number = 0; number < count; number++) {
+                sink.put(new Tick(number, System.nanoTime(), TEXT));
+                if (pauseMicros > 0) {
+                    LockSupport.parkNanos(1000 * pauseMicros);
+                }
+            }
+        });
     }
 }

@@ -82,22 +82,20 @@ record Build(
     /** All that the compiler says at the lines of a change. */
     List<Diagnostic<? extends JavaFileObject>> about(Change change) {
         return diagnostics.stream()
-                .filter(
-                        each ->
-                                each.getSource() != null
-                                        && Path.of(each.getSource().toUri())
-                                                .getParent()
-                                                .endsWith(change.id()))
+                .filter(each ->
+                        each.getSource() != null
+                                && Path.of(each.getSource().toUri())
+                                        .getParent()
+                                        .endsWith(change.id()))
                 .toList();
     }
 
     /** Whether the compiler reports a break of the contract, as an error or a warning. */
     boolean reports(Diagnostic.Kind kind, Change change) {
         return about(change).stream()
-                .anyMatch(
-                        each ->
-                                each.getKind() == kind
-                                        && each.getMessage(Locale.ROOT).contains("--accept"));
+                .anyMatch(each ->
+                        each.getKind() == kind
+                                && each.getMessage(Locale.ROOT).contains("--accept"));
     }
 
     /** The verdict on a change since an earlier build; a refusal is that of the compiler. */

@@ -38,15 +38,14 @@ class HistoryTest {
     @Test
     void eachChangeGetsItsVerdictWithAllProtocolsAndWithHttpAlone() {
         assertThat(changes)
-                .allSatisfy(
-                        change ->
-                                assertThat(change.title())
-                                        .as("%s", checked.about(change))
-                                        .startsWith(
-                                                checked.verdict(released, change)
-                                                        + " "
-                                                        + overHttp(change)
-                                                        + ":"));
+                .allSatisfy(change ->
+                        assertThat(change.title())
+                                .as("%s", checked.about(change))
+                                .startsWith(
+                                        checked.verdict(released, change)
+                                                + " "
+                                                + overHttp(change)
+                                                + ":"));
     }
 
     @Test
@@ -54,12 +53,11 @@ class HistoryTest {
         assertThat(changes)
                 .filteredOn(change -> change.title().endsWith("(format 2)"))
                 .isNotEmpty()
-                .allSatisfy(
-                        change -> {
-                            var first = released.contract(change).inFormat(1);
-                            assertThat(Changes.of(first, checked.contract(change), TODAY).refused())
-                                    .isEmpty();
-                        });
+                .allSatisfy(change -> {
+                    var first = released.contract(change).inFormat(1);
+                    assertThat(Changes.of(first, checked.contract(change), TODAY).refused())
+                            .isEmpty();
+                });
     }
 
     private static Verdict overHttp(Change change) {

@@ -89,13 +89,9 @@ class MatrixTest {
     @Test
     void aChangeThatTheCompilerLetsPassIsRightOnEveryChannelInItsOrder() {
         assertThat(ROWS)
-                .allSatisfy(
-                        row ->
-                                assertThat(
-                                                row.verdict()
-                                                        .brokenPromises(
-                                                                row.change(), row.withFile()))
-                                        .isEmpty());
+                .allSatisfy(row ->
+                        assertThat(row.verdict().brokenPromises(row.change(), row.withFile()))
+                                .isEmpty());
     }
 
     @ParameterizedTest
@@ -103,11 +99,10 @@ class MatrixTest {
     void anOlderNodeRefusesACallThatSetsAValueWhichItLacks(int number) {
         assertThat(
                         ROWS.stream()
-                                .filter(
-                                        row ->
-                                                row.change().row() == number
-                                                        && Set.of(Use.REQUEST, Use.METHOD)
-                                                                .contains(row.change().use()))
+                                .filter(row ->
+                                        row.change().row() == number
+                                                && Set.of(Use.REQUEST, Use.METHOD)
+                                                        .contains(row.change().use()))
                                 .flatMap(row -> row.withFile().stream())
                                 .filter(cell -> !cell.isFromOld()))
                 .isNotEmpty()
@@ -130,11 +125,10 @@ class MatrixTest {
         assertThat(ROWS)
                 .filteredOn(row -> row.change().row() == number)
                 .isNotEmpty()
-                .allSatisfy(
-                        row -> {
-                            assertThat(checked.about(row.change())).isEmpty();
-                            assertThat(row.withoutFile()).allMatch(Cell::isRight);
-                        });
+                .allSatisfy(row -> {
+                    assertThat(checked.about(row.change())).isEmpty();
+                    assertThat(row.withoutFile()).allMatch(Cell::isRight);
+                });
     }
 
     /** To a reader, a renamed optional value is one that was removed and one that is new. */
@@ -142,15 +136,10 @@ class MatrixTest {
     void withoutTheCompilersCheckOnlyRenamedOptionalValuesAndNewParametersGoUnnoticed() {
         var silent =
                 ROWS.stream()
-                        .filter(
-                                row ->
-                                        Stream.concat(
-                                                        row.withoutFile().stream(),
-                                                        row.withFile().stream())
-                                                .anyMatch(
-                                                        cell ->
-                                                                cell.outcome()
-                                                                        == Outcome.SILENTLY_WRONG));
+                        .filter(row ->
+                                Stream.concat(row.withoutFile().stream(), row.withFile().stream())
+                                        .anyMatch(
+                                                cell -> cell.outcome() == Outcome.SILENTLY_WRONG));
         assertThat(silent.map(row -> row.change().row()).distinct())
                 .isSubsetOf(2, 34, 35, 36, 39, 41, 47, 48, 49, 51, 52, 53);
     }

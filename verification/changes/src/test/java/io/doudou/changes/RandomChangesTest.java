@@ -76,20 +76,16 @@ class RandomChangesTest {
     private static boolean isOfForm(Build build, Change change) {
         return build.about(change).stream()
                 .map(each -> each.getMessage(Locale.ROOT))
-                .anyMatch(
-                        message ->
-                                message.contains("--accept")
-                                        && !message.contains("changed its default"));
+                .anyMatch(message ->
+                        message.contains("--accept") && !message.contains("changed its default"));
     }
 
     /** For a call, a failure that the service could avoid by going first is no reason. */
     private static boolean harmsOld(Change change, List<Cell> cells) {
         return cells.stream()
-                .anyMatch(
-                        cell ->
-                                !cell.isRight()
-                                        && (!change.use().isCall()
-                                                || cell.occursInOrder(change.use())));
+                .anyMatch(cell ->
+                        !cell.isRight()
+                                && (!change.use().isCall() || cell.occursInOrder(change.use())));
     }
 
     private static String described(Change change, Object failure) {

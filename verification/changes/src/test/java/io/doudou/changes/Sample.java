@@ -41,11 +41,10 @@ record Sample(long seed, List<Integer> path, int variant) {
     private boolean losesComponent(Declared old, Declared now) {
         return old.parts.stream()
                 .filter(part -> path.contains(part.id))
-                .anyMatch(
-                        part ->
-                                now.partLike(part)
-                                        .map(same -> losesComponent(part, same))
-                                        .orElse(old.kind == Declared.Kind.RECORD));
+                .anyMatch(part ->
+                        now.partLike(part)
+                                .map(same -> losesComponent(part, same))
+                                .orElse(old.kind == Declared.Kind.RECORD));
     }
 
     private String scalar(Declared reader, Declared writer) {

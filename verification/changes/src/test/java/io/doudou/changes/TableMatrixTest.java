@@ -94,16 +94,14 @@ class TableMatrixTest {
                                         tables.getFirst().name() + "." + flag.group(1),
                                         flag.group(2))
                                 : Map.of());
-        database.jdbc(
-                connection -> {
-                    var migration =
-                            new Planner(Catalog.of(connection), terms).proposeMigration(tables);
-                    assertThat(migration.obstacles()).isEmpty();
-                    for (var step : migration.steps()) {
-                        step.apply(connection, _ -> {});
-                    }
-                    return migration;
-                });
+        database.jdbc(connection -> {
+            var migration = new Planner(Catalog.of(connection), terms).proposeMigration(tables);
+            assertThat(migration.obstacles()).isEmpty();
+            for (var step : migration.steps()) {
+                step.apply(connection, _ -> {});
+            }
+            return migration;
+        });
     }
 
     private static List<RecordDescription> describe(Class<?> record) throws IOException {

@@ -22,10 +22,8 @@ enum Verdict {
     /** The cells that are wrong, although this verdict promises that they are right. */
     List<Cell> brokenPromises(Change change, List<Cell> cells) {
         return cells.stream()
-                .filter(
-                        cell ->
-                                this == PASSES
-                                        || (this == ORDERED && cell.occursInOrder(change.use())))
+                .filter(cell ->
+                        this == PASSES || (this == ORDERED && cell.occursInOrder(change.use())))
                 .filter(cell -> !cell.isRight())
                 .toList();
     }

@@ -128,20 +128,17 @@ class OnCallTest {
         var request = new FutureTask<>(() -> trace("/reserve"));
         house.database
                 .jooq()
-                .connection(
-                        _ -> {
-                            Thread.ofVirtual().start(request);
-                            for (int i = 0; i < rounds; i++) {
-                                eventually(
-                                        PATIENCE,
-                                        () ->
-                                                metrics(house.stock)
-                                                        .lines()
-                                                        .anyMatch(
-                                                                "doudou_database_waiting 1"
-                                                                        ::equals));
-                            }
-                        });
+                .connection(_ -> {
+                    Thread.ofVirtual().start(request);
+                    for (int i = 0; i < rounds; i++) {
+                        eventually(
+                                PATIENCE,
+                                () ->
+                                        metrics(house.stock)
+                                                .lines()
+                                                .anyMatch("doudou_database_waiting 1"::equals));
+                    }
+                });
         request.get();
     }
 

@@ -199,15 +199,14 @@ final class Incidents {
         var dashboard = new ObjectMapper().readTree(monitoring.resolve("dashboard.json").toFile());
         assertThat(dashboard.findValuesAsText("expr"))
                 .isNotEmpty()
-                .allSatisfy(
-                        expression -> {
-                            var filled =
-                                    expression
-                                            .replace("$instance", ".*")
-                                            .replace("$application", "shipping")
-                                            .replace("$__rate_interval", "10m");
-                            eventually(() -> !prometheus.query(filled).isEmpty());
-                        });
+                .allSatisfy(expression -> {
+                    var filled =
+                            expression
+                                    .replace("$instance", ".*")
+                                    .replace("$application", "shipping")
+                                    .replace("$__rate_interval", "10m");
+                    eventually(() -> !prometheus.query(filled).isEmpty());
+                });
     }
 
     private void awaitAlert(String name, String labels) throws Exception {

@@ -167,10 +167,8 @@ app.filter((request, next) -> request.headers().first("Product").isEmpty() ? nex
             var text =
                     Pattern.compile("\\b(606\\d|56199)\\b")
                             .matcher(Files.readString(file))
-                            .replaceAll(
-                                    port ->
-                                            ports.computeIfAbsent(
-                                                    port.group(), _ -> "" + FreePort.find()));
+                            .replaceAll(port ->
+                                    ports.computeIfAbsent(port.group(), _ -> "" + FreePort.find()));
             Files.writeString(
                     file,
                     Pattern.compile("(?<=GDD_DB_URL=).+")

@@ -139,11 +139,10 @@ mvn -q test-compile
 
     private void awaitFile(LanguageServer ide, String file, String... parts) {
         var document = shop.resolve(file);
-        await(
-                () -> {
-                    assertThat(ide.problems()).isEmpty();
-                    assertThat(document).content().contains(parts);
-                });
+        await(() -> {
+            assertThat(ide.problems()).isEmpty();
+            assertThat(document).content().contains(parts);
+        });
     }
 
     /** The server builds and reports in the background. The last failure says what is missing. */

@@ -123,9 +123,8 @@ record Pod(JsonNode json, JsonNode objects, String address) {
                     for (var file : files.entrySet()) {
                         Files.writeString(folder.resolve(file.getKey()), file.getValue());
                     }
-                    variables.replaceAll(
-                            (_, value) ->
-                                    (value + "/").startsWith(path + "/") ? root + value : value);
+                    variables.replaceAll((_, value) ->
+                            (value + "/").startsWith(path + "/") ? root + value : value);
                 }
             }
         }

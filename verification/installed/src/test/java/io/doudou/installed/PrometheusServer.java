@@ -83,10 +83,9 @@ final class PrometheusServer {
         var endpoint = first.scrapedEndpoint();
         var targets =
                 pods.stream()
-                        .map(
-                                it ->
-                                        URI.create(it.url("https", endpoint.at("/port").asText()))
-                                                .getAuthority())
+                        .map(it ->
+                                URI.create(it.url("https", endpoint.at("/port").asText()))
+                                        .getAuthority())
                         .toList();
         var label = endpoint.at("/relabelings/0");
         var authority =

@@ -59,9 +59,8 @@ class ComingBackTest {
     /** Calls until one succeeds; how fast that is, other tests check with virtual time. */
     private static void assertCalled(Program caller, Program server) {
         server.ready();
-        eventually(
-                () ->
-                        caller.request("John", "(answer|error)")
-                                .equals(List.of("answer", "Hello John of Java")));
+        eventually(() ->
+                caller.request("John", "(answer|error)")
+                        .equals(List.of("answer", "Hello John of Java")));
     }
 }

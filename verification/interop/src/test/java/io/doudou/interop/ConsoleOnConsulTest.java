@@ -74,10 +74,9 @@ class ConsoleOnConsulTest {
                             Map.of(),
                             List.of(),
                             List.of(new Node("legacy-1", address, Map.of()))));
-            eventually(
-                    () ->
-                            names(page(web, "map"))
-                                    .containsAll(List.of("web", "stock", "prices", "legacy")));
+            eventually(() ->
+                    names(page(web, "map"))
+                            .containsAll(List.of("web", "stock", "prices", "legacy")));
 
             var map = page(web, "map");
             assertThat(map.at("answered").text()).isEqualTo("2");
@@ -89,13 +88,12 @@ class ConsoleOnConsulTest {
                     .asString()
                     .contains("foreign=true", "versions=[9]");
         }
-        eventually(
-                () ->
-                        get(web, "/web").at("status").isNumber()
-                                && page(web, "trace?id=order-7")
-                                        .at("cause", "message")
-                                        .text()
-                                        .contains("stock: GET /stock failed"));
+        eventually(() ->
+                get(web, "/web").at("status").isNumber()
+                        && page(web, "trace?id=order-7")
+                                .at("cause", "message")
+                                .text()
+                                .contains("stock: GET /stock failed"));
     }
 
     private Application node(Map<String, String> more) {

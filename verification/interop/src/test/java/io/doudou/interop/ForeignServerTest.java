@@ -193,11 +193,10 @@ class ForeignServerTest {
 
     private Throwable failureAsTimeFlies(Source<String> stream) {
         var next = CompletableFuture.supplyAsync(stream::next, Thread::startVirtualThread);
-        eventually(
-                () -> {
-                    clock.skip(Duration.ofMinutes(6));
-                    return next.isDone();
-                });
+        eventually(() -> {
+            clock.skip(Duration.ofMinutes(6));
+            return next.isDone();
+        });
         assertThat(next.exceptionNow()).isInstanceOf(Unknown.class);
         return next.exceptionNow();
     }

@@ -132,11 +132,8 @@ class GoMicroMessagesTest {
         var stolen = Optional.of(new Payment("stolen", 0));
         var parcel = new Parcel("Ada", 5, "STATE_ON_ITS_WAY", stolen, Optional.empty());
 
-        assertThatThrownBy(
-                        () ->
-                                client.json(
-                                        Parcels.call("Send", Parcels.PARCEL, parcel),
-                                        Parcels.TICKET))
+        assertThatThrownBy(() ->
+                        client.json(Parcels.call("Send", Parcels.PARCEL, parcel), Parcels.TICKET))
                 .isInstanceOfSatisfying(
                         Fault.class, fault -> assertThat(fault.status()).isEqualTo(403));
         assertThat(client.json(Parcels.call("Send", Parcels.PARCEL, Parcel.NONE), Parcels.TICKET))

@@ -84,11 +84,8 @@ class GoMicroProtobufTest {
         var client = clientOf(release);
         assertThat(client.json(Speaker.call("Hello", Speaker.TEXT, "Jürgen"), Speaker.TEXT))
                 .isEqualTo("Hello Jürgen");
-        assertThatThrownBy(
-                        () ->
-                                client.json(
-                                        Speaker.call("Hello", Speaker.TEXT, "nobody"),
-                                        Speaker.TEXT))
+        assertThatThrownBy(() ->
+                        client.json(Speaker.call("Hello", Speaker.TEXT, "nobody"), Speaker.TEXT))
                 .isEqualTo(new Fault(404, "http.404", "there is <nobody>").with("id", "greeter"));
         var id = new Speaker.Field("INT64", Integer.MIN_VALUE, "id", true);
         var name = new Speaker.Field("UNKNOWN", 0, "", false);

@@ -67,19 +67,18 @@ final class GreeterNode {
     static Response chat(Request request) {
         var names = Input.of(request).items("names", TEXTS);
         Source<Map<String, String>> responses =
-                Source.from(
-                        sink -> {
-                            for (var name : names) {
-                                switch (name.getOrDefault("name", "")) {
-                                    case "bye" -> {
-                                        return;
-                                    }
-                                    case "no" -> throw new Fault(403, "no", "I will not");
-                                    case "wait" -> {}
-                                    case String each -> sink.put(greeting("Hello " + each));
-                                }
+                Source.from(sink -> {
+                    for (var name : names) {
+                        switch (name.getOrDefault("name", "")) {
+                            case "bye" -> {
+                                return;
                             }
-                        });
+                            case "no" -> throw new Fault(403, "no", "I will not");
+                            case "wait" -> {}
+                            case String each -> sink.put(greeting("Hello " + each));
+                        }
+                    }
+                });
         return Response.items(request, TEXTS, responses);
     }
 
@@ -108,12 +107,11 @@ final class GreeterNode {
     /** A chat that sends each name as soon as it is in the queue, and never ends. */
     static Call chatting(BlockingQueue<String> names) {
         return chatting(
-                Source.from(
-                        sink -> {
-                            while (true) {
-                                sink.put(Map.of("name", names.take()));
-                            }
-                        }));
+                Source.from(sink -> {
+                    while (true) {
+                        sink.put(Map.of("name", names.take()));
+                    }
+                }));
     }
 
     private static String execute(ServiceClient greeter, String line) {

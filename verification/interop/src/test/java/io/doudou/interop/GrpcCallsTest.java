@@ -154,11 +154,10 @@ class GrpcCallsTest {
     void aCallEndsAtTheDeadlineOfItsCallerAndItsMethodGoesOn() throws InterruptedException {
         var caller = caller("-timeout", "300ms");
         // On a busy machine the deadline may pass before the handler begins.
-        eventually(
-                () -> {
-                    caller.assertReply("Wait John", "error\tDeadlineExceeded\t.*");
-                    return begun.getCount() == 0;
-                });
+        eventually(() -> {
+            caller.assertReply("Wait John", "error\tDeadlineExceeded\t.*");
+            return begun.getCount() == 0;
+        });
         ranToItsEnd.await();
     }
 
@@ -288,11 +287,10 @@ class GrpcCallsTest {
         var greeter = programs.grpc("serve");
         var client = clientOf(greeter);
         Source<Map<String, String>> silent =
-                Source.from(
-                        sink -> {
-                            sink.put(Map.of("name", "John"));
-                            new CountDownLatch(1).await();
-                        });
+                Source.from(sink -> {
+                    sink.put(Map.of("name", "John"));
+                    new CountDownLatch(1).await();
+                });
         var chat = streaming("Chat").items("names", TEXTS, silent);
         try (var responses = client.items(chat, TEXTS)) {
             assertThat(responses.next()).isEqualTo(GreeterNode.greeting("Hello John"));
@@ -323,14 +321,13 @@ class GrpcCallsTest {
         assertThat(hello(client, "John")).isEqualTo("Hello John");
 
         // On a busy machine the deadline may pass before the handler begins.
-        eventually(
-                () -> {
-                    var scope = CallScope.NONE.within(Duration.ofMillis(300), Ticker.system());
-                    // Either side may notice the deadline first; the service then sends a fault.
-                    assertThatThrownBy(() -> scope.call(() -> hello(client, "wait")))
-                            .isInstanceOfAny(Cancelled.class, Fault.class);
-                    return greeter.awaitLine("over", Duration.ofSeconds(1));
-                });
+        eventually(() -> {
+            var scope = CallScope.NONE.within(Duration.ofMillis(300), Ticker.system());
+            // Either side may notice the deadline first; the service then sends a fault.
+            assertThatThrownBy(() -> scope.call(() -> hello(client, "wait")))
+                    .isInstanceOfAny(Cancelled.class, Fault.class);
+            return greeter.awaitLine("over", Duration.ofSeconds(1));
+        });
         assertThat(hello(client, "John")).isEqualTo("Hello John");
     }
 

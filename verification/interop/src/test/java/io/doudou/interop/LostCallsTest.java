@@ -122,18 +122,16 @@ class LostCallsTest {
             calls.finish();
             assertThat(calls.unknown())
                     .isNotEmpty()
-                    .allSatisfy(
-                            lost ->
-                                    assertThat(lost)
-                                            .hasMessageContaining("the node is dead")
-                                            .hasMessageContaining("may have been executed"));
+                    .allSatisfy(lost ->
+                            assertThat(lost)
+                                    .hasMessageContaining("the node is dead")
+                                    .hasMessageContaining("may have been executed"));
             assertThat(calls.failed())
                     .isNotEmpty()
                     .extracting(Throwable::getMessage)
-                    .allSatisfy(
-                            reason ->
-                                    assertThat(reason)
-                                            .containsAnyOf("node is dead", "no node of hellosvc"));
+                    .allSatisfy(reason ->
+                            assertThat(reason)
+                                    .containsAnyOf("node is dead", "no node of hellosvc"));
         }
     }
 

@@ -80,11 +80,10 @@ class MessageServerTest {
         var message = Message.of(Map.of("Number", "" + number), BODY);
         eventually(
                 Duration.ofMinutes(5),
-                despiteOutages(
-                        () -> {
-                            publisher.publish("flood", message);
-                            return true;
-                        }));
+                despiteOutages(() -> {
+                    publisher.publish("flood", message);
+                    return true;
+                }));
     }
 
     @Test
@@ -118,11 +117,10 @@ class MessageServerTest {
     /** Retries, because publishing may fail while the server restarts. */
     private static void publishUntilReceived(Program publisher, Program subscriber) {
         subscriber.discardLines();
-        eventually(
-                () -> {
-                    publisher.assertReply("publish orders 1", "(published|failed)\t.*");
-                    return subscriber.awaitLine("got\torders\t.*", Duration.ofMillis(200));
-                });
+        eventually(() -> {
+            publisher.assertReply("publish orders 1", "(published|failed)\t.*");
+            return subscriber.awaitLine("got\torders\t.*", Duration.ofMillis(200));
+        });
     }
 
     /** Waits for an idle measuring window, because a process may be busy at first. */

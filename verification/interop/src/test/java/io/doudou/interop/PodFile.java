@@ -50,10 +50,8 @@ record PodFile(String text) {
                 .forEach(it -> environment.add(it.group(1) + "=" + GENERATED));
         FIELD.matcher(text)
                 .results()
-                .forEach(
-                        it ->
-                                environment.add(
-                                        it.group(1) + "=" + field(it.group(2), name, address)));
+                .forEach(it ->
+                        environment.add(it.group(1) + "=" + field(it.group(2), name, address)));
         return environment;
     }
 

@@ -182,11 +182,10 @@ final class Program implements AutoCloseable {
                             .group(new ThreadGroup(name))
                             .daemon()
                             .name(name)
-                            .start(
-                                    () -> {
-                                        main.run(new BufferedReader(commands), output);
-                                        output.close();
-                                    });
+                            .start(() -> {
+                                main.run(new BufferedReader(commands), output);
+                                output.close();
+                            });
             var reader = new BufferedReader(new InputStreamReader(lines, UTF_8));
             return new Program(name, Optional.empty(), running(thread, writer), writer, reader);
         } catch (IOException e) {

@@ -128,12 +128,11 @@ class SlowConsumerTest {
 
     private Response all(Request request) {
         Source<Long> all =
-                Source.from(
-                        sink -> {
-                            for (long i = 0; i < messages(); i++) {
-                                sink.put(i);
-                            }
-                        });
+                Source.from(sink -> {
+                    for (long i = 0; i < messages(); i++) {
+                        sink.put(i);
+                    }
+                });
         return Response.items(request, NUMBER, all);
     }
 }

@@ -34,11 +34,10 @@ record LaneRun(
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Runtime.getRuntime()
                 .addShutdownHook(
-                        new Thread(
-                                () ->
-                                        ProcessHandle.current()
-                                                .descendants()
-                                                .forEach(ProcessHandle::destroy)));
+                        new Thread(() ->
+                                ProcessHandle.current()
+                                        .descendants()
+                                        .forEach(ProcessHandle::destroy)));
         var lanes = Stream.of(arguments[0].split(",")).map(Lane::named).toList();
         var turn = Optional.ofNullable(Integer.getInteger("turn"));
         var run = new LaneRun(Path.of("").toAbsolutePath(), lanes, turn, givenRecord(), System.out);

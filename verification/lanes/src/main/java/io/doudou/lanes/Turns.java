@@ -74,21 +74,16 @@ record Turns(int number, RecordedTimes times) {
 
     private List<Expensive> expensive(List<Job> jobs, Cycle cycle) {
         return jobs.stream()
-                .flatMap(
-                        job ->
-                                job.classes().stream()
-                                        .map(
-                                                name ->
-                                                        new Expensive(
-                                                                job,
-                                                                name,
-                                                                times.processorSeconds(job, name))))
-                .filter(
-                        it ->
-                                it.seconds() >= cycle.processorSecondsMin()
-                                        && !it.name().endsWith("ContractTest")
-                                        && !it.name().equals(ALWAYS)
-                                        && !it.name().startsWith(TEXT_RULES))
+                .flatMap(job ->
+                        job.classes().stream()
+                                .map(name ->
+                                        new Expensive(
+                                                job, name, times.processorSeconds(job, name))))
+                .filter(it ->
+                        it.seconds() >= cycle.processorSecondsMin()
+                                && !it.name().endsWith("ContractTest")
+                                && !it.name().equals(ALWAYS)
+                                && !it.name().startsWith(TEXT_RULES))
                 .sorted(Comparator.comparingDouble(Expensive::seconds).reversed())
                 .toList();
     }

@@ -225,10 +225,9 @@ class LaneRunTest {
         var all = Stream.concat(expensive.stream(), always.stream()).toList();
         var times =
                 all.stream()
-                        .map(
-                                it ->
-                                        "thorough\ta\t%s\t90\t%d\t1\n"
-                                                .formatted(it, it.equals("Cheap") ? 14 : 15))
+                        .map(it ->
+                                "thorough\ta\t%s\t90\t%d\t1\n"
+                                        .formatted(it, it.equals("Cheap") ? 14 : 15))
                         .collect(Collectors.joining());
         var recorded = new RecordedTimes(write("times.tsv", times));
         var jobs = List.of(new Job(new BuiltModule(root, "a"), Lane.THOROUGH, 0, all));
@@ -247,10 +246,9 @@ class LaneRunTest {
         var names = IntStream.range(0, 30).mapToObj(it -> "Class" + it).toList();
         var times =
                 names.stream()
-                        .map(
-                                it ->
-                                        "systems\ta\t%s\t90\t%d\t1\n"
-                                                .formatted(it, it.equals("Class7") ? 600 : 10))
+                        .map(it ->
+                                "systems\ta\t%s\t90\t%d\t1\n"
+                                        .formatted(it, it.equals("Class7") ? 600 : 10))
                         .collect(Collectors.joining());
         var job = new Job(new BuiltModule(root, "a"), Lane.SYSTEMS, 0, names);
 

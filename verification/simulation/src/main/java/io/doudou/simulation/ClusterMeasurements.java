@@ -247,12 +247,11 @@ final class ClusterMeasurements {
         long began = world.nowNanos();
         var subject = new NodeProcess[1];
         world.checker()
-                .listen(
-                        (now, observer, event) -> {
-                            if (isAbout(event, subject[0], observer) && informed.add(observer)) {
-                                times.add((now - began) / (double) SECOND);
-                            }
-                        });
+                .listen((now, observer, event) -> {
+                    if (isAbout(event, subject[0], observer) && informed.add(observer)) {
+                        times.add((now - began) / (double) SECOND);
+                    }
+                });
         subject[0] = trigger.get();
         int wanted = world.members().size() - (subject[0].isMember() ? 1 : 0);
         witnesses += wanted;

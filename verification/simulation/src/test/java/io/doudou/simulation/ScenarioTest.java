@@ -18,12 +18,11 @@ class ScenarioTest {
                         .parallel()
                         .mapToObj(seed -> Scenario.run(seed, Timeline.SILENT))
                         .filter(outcome -> !outcome.passed())
-                        .map(
-                                outcome ->
-                                        "dev/sim replay "
-                                                + outcome.seed()
-                                                + ": "
-                                                + outcome.violations().getFirst())
+                        .map(outcome ->
+                                "dev/sim replay "
+                                        + outcome.seed()
+                                        + ": "
+                                        + outcome.violations().getFirst())
                         .toList();
 
         assertThat(failed).isEmpty();

@@ -75,38 +75,34 @@ public final class ApiListing {
                 now.stream()
                         .filter(entry -> entry.isAbstractMethod() && open.contains(entry.type()))
                         .filter(entry -> !before.contains(entry))
-                        .map(
-                                entry ->
-                                        entry
-                                                + " breaks existing implementations. Give it a"
-                                                + " default.");
+                        .map(entry ->
+                                entry
+                                        + " breaks existing implementations. Give it a"
+                                        + " default.");
         return Stream.concat(gone, demanded).toList();
     }
 
     private Stream<String> unmarked() {
         return types.stream()
                 .filter(type -> type.marks().size() != 1)
-                .map(
-                        type ->
-                                type.name()
-                                        + " needs exactly one of @Api, @Spi and @Internal (package"
-                                        + " io.doudou.api).");
+                .map(type ->
+                        type.name()
+                                + " needs exactly one of @Api, @Spi and @Internal (package"
+                                + " io.doudou.api).");
     }
 
     private static Stream<String> lost(Set<Entry> before, Set<Entry> now) {
         return before.stream()
                 .filter(entry -> !entry.isExperimental())
                 .filter(entry -> !now.contains(entry) && !now.contains(entry.implemented()))
-                .map(
-                        entry ->
-                                entry
-                                        + (now.contains(entry.experimental())
-                                                ? " cannot become experimental. Remove the mark."
-                                                : " was removed or changed. Keep it and deprecate"
-                                                        + " it.")
-                                        + " If it was never released, delete its line from "
-                                        + FILE
-                                        + ".");
+                .map(entry ->
+                        entry
+                                + (now.contains(entry.experimental())
+                                        ? " cannot become experimental. Remove the mark."
+                                        : " was removed or changed. Keep it and deprecate" + " it.")
+                                + " If it was never released, delete its line from "
+                                + FILE
+                                + ".");
     }
 
     /** An experimental method without a body breaks the implementations of a stable type, too. */
@@ -119,33 +115,28 @@ public final class ApiListing {
         return now.stream()
                 .filter(entry -> entry.isAbstractMethod() && stable.contains(entry.type()))
                 .filter(entry -> !before.contains(entry) && !before.contains(entry.experimental()))
-                .map(
-                        entry ->
-                                entry
-                                        + " breaks existing implementations. Give it a default. If"
-                                        + " the type was never released or is sealed, add the line"
-                                        + " to "
-                                        + FILE
-                                        + ".");
+                .map(entry ->
+                        entry
+                                + " breaks existing implementations. Give it a default. If"
+                                + " the type was never released or is sealed, add the line"
+                                + " to "
+                                + FILE
+                                + ".");
     }
 
     /** A stable member would promise the experimental types that it names. */
     private Stream<String> exposed(Set<Entry> now) {
         return types.stream()
                 .filter(type -> type.declaration().endsWith(Declarations.EXPERIMENTAL))
-                .flatMap(
-                        type ->
-                                now.stream()
-                                        .filter(
-                                                entry ->
-                                                        !entry.isExperimental()
-                                                                && entry.names(type.name()))
-                                        .map(
-                                                entry ->
-                                                        entry
-                                                                + " names the experimental "
-                                                                + type.name()
-                                                                + ". Mark it, too."));
+                .flatMap(type ->
+                        now.stream()
+                                .filter(entry ->
+                                        !entry.isExperimental() && entry.names(type.name()))
+                                .map(entry ->
+                                        entry
+                                                + " names the experimental "
+                                                + type.name()
+                                                + ". Mark it, too."));
     }
 
     /** One line of a listing, without the mark and the deprecation, which may change. */

@@ -107,13 +107,12 @@ final class Declarations {
         type.getImplementsClause().forEach(parent -> lines.add(relation + text(parent)));
         membersOf(type, VariableTree.class)
                 .filter(field -> isVisible(type, field.getModifiers()))
-                .map(
-                        field ->
-                                modifiers(field.getModifiers())
-                                        + text(field.getType())
-                                        + " "
-                                        + field.getName()
-                                        + notes(field.getModifiers()))
+                .map(field ->
+                        modifiers(field.getModifiers())
+                                + text(field.getType())
+                                + " "
+                                + field.getName()
+                                + notes(field.getModifiers()))
                 .forEach(lines::add);
         membersOf(type, MethodTree.class)
                 .filter(method -> isVisible(type, method.getModifiers()))
@@ -133,11 +132,8 @@ final class Declarations {
         if (type.getKind() == Tree.Kind.RECORD) {
             var components =
                     membersOf(type, VariableTree.class)
-                            .filter(
-                                    field ->
-                                            !field.getModifiers()
-                                                    .getFlags()
-                                                    .contains(Modifier.STATIC))
+                            .filter(field ->
+                                    !field.getModifiers().getFlags().contains(Modifier.STATIC))
                             .toList();
             return Stream.concat(
                     Stream.of(type.getSimpleName() + parameters(components)),

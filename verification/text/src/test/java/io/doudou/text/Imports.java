@@ -73,12 +73,11 @@ final class Imports {
         var own = matches(DECLARED, code(source), 1);
         var imported = matches(IMPORT, source, 2);
         return matches(PACKAGE, source, 1).stream()
-                .flatMap(
-                        name ->
-                                used.stream()
-                                        .filter(type -> !own.contains(type))
-                                        .filter(type -> !isAmong(type, imported))
-                                        .map(type -> name + "." + type))
+                .flatMap(name ->
+                        used.stream()
+                                .filter(type -> !own.contains(type))
+                                .filter(type -> !isAmong(type, imported))
+                                .map(type -> name + "." + type))
                 .filter(shipped::contains);
     }
 

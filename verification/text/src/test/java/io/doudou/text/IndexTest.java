@@ -49,11 +49,10 @@ class IndexTest {
     @Test
     void everyRedirectLeadsFromAFreePathToAPage() {
         assertThat(redirects())
-                .allSatisfy(
-                        (from, to) -> {
-                            assertThat(SourceTree.ROOT.resolve(from)).doesNotExist();
-                            assertThat(SourceTree.ROOT.resolve(to)).isRegularFile();
-                        });
+                .allSatisfy((from, to) -> {
+                    assertThat(SourceTree.ROOT.resolve(from)).doesNotExist();
+                    assertThat(SourceTree.ROOT.resolve(to)).isRegularFile();
+                });
     }
 
     private static Map<String, String> redirects() {

@@ -37,9 +37,8 @@ class PomsTest {
                         .filter(library -> !library.group(1).startsWith("doudou"))
                         .filter(library -> !OWN.contains(library.group(2)))
                         .filter(library -> ours.contains("<artifactId>" + library.group(1) + "<"))
-                        .filter(
-                                library ->
-                                        !version(ours, library.group(1)).equals(library.group(2)))
+                        .filter(library ->
+                                !version(ours, library.group(1)).equals(library.group(2)))
                         .map(library -> library.group(1) + " " + library.group(2))
                         .toList();
 
@@ -65,10 +64,8 @@ class PomsTest {
                 MODULES.matcher(script)
                         .results()
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new AssertionError(
-                                                "./doudou has no list that matches " + MODULES));
+                        .orElseThrow(() ->
+                                new AssertionError("./doudou has no list that matches " + MODULES));
         var installed =
                 Stream.of(modules.group(1).split(" "))
                         .map(glob -> FileSystems.getDefault().getPathMatcher("glob:" + glob))
@@ -77,13 +74,10 @@ class PomsTest {
                 OWN_ARTIFACT
                         .matcher(SourceTree.read("release/bom/pom.xml"))
                         .results()
-                        .map(
-                                artifact ->
-                                        SourceTree.ROOT.relativize(
-                                                Modules.named(artifact.group(1))))
-                        .filter(
-                                module ->
-                                        installed.stream().noneMatch(glob -> glob.matches(module)))
+                        .map(artifact ->
+                                SourceTree.ROOT.relativize(Modules.named(artifact.group(1))))
+                        .filter(module ->
+                                installed.stream().noneMatch(glob -> glob.matches(module)))
                         .toList();
 
         assertThat(missing).as("modules of the BOM that ./doudou does not build").isEmpty();

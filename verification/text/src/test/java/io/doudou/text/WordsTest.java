@@ -50,13 +50,12 @@ class WordsTest {
         return words.pattern()
                 .matcher(text)
                 .results()
-                .map(
-                        hit ->
-                                "%s:%d %s: %s"
-                                        .formatted(
-                                                path,
-                                                SourceTree.line(text, hit.start()),
-                                                hit.group(1),
-                                                words.instead()));
+                .map(hit ->
+                        "%s:%d %s: %s"
+                                .formatted(
+                                        path,
+                                        SourceTree.line(text, hit.start()),
+                                        hit.group(1),
+                                        words.instead()));
     }
 }

@@ -20,19 +20,17 @@ class ClassCyclesTest {
     void theCyclesOfTheDataPackageAreSmall() {
         var reached = dependencies("io.doudou.data");
         // Warshall's transitive closure.
-        reached.forEach(
-                (via, beyond) ->
-                        reached.values().stream()
-                                .filter(each -> each.contains(via))
-                                .forEach(each -> each.addAll(beyond)));
+        reached.forEach((via, beyond) ->
+                reached.values().stream()
+                        .filter(each -> each.contains(via))
+                        .forEach(each -> each.addAll(beyond)));
 
         assertThat(reached).containsKey("io.doudou.data.Database");
-        reached.forEach(
-                (type, others) ->
-                        assertThat(others)
-                                .filteredOn(other -> reached.get(other).contains(type))
-                                .as("the cycle of " + type)
-                                .hasSizeLessThanOrEqualTo(CYCLE_MAX));
+        reached.forEach((type, others) ->
+                assertThat(others)
+                        .filteredOn(other -> reached.get(other).contains(type))
+                        .as("the cycle of " + type)
+                        .hasSizeLessThanOrEqualTo(CYCLE_MAX));
     }
 
     private static Map<String, Set<String>> dependencies(String packageName) {

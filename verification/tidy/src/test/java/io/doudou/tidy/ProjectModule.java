@@ -273,10 +273,8 @@ record ProjectModule(
     private static Optional<String> owner(String packageName) {
         record Listed(String prefix, String module) {}
         return SHIPPED.stream()
-                .flatMap(
-                        module ->
-                                module.packages.stream()
-                                        .map(prefix -> new Listed(prefix, module.name)))
+                .flatMap(module ->
+                        module.packages.stream().map(prefix -> new Listed(prefix, module.name)))
                 .filter(listed -> isBelow(packageName, listed.prefix))
                 .max(Comparator.comparingInt(listed -> listed.prefix.length()))
                 .map(Listed::module);

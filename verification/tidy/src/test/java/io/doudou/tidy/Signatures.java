@@ -35,15 +35,10 @@ final class Signatures {
         var members =
                 type.getMembers().stream()
                         .filter(Signatures::isVisible)
-                        .flatMap(
-                                member ->
-                                        member.getAllInvolvedRawTypes().stream()
-                                                .map(JavaClass::getName)
-                                                .map(
-                                                        name ->
-                                                                new ExposedType(
-                                                                        member.getFullName(),
-                                                                        name)));
+                        .flatMap(member ->
+                                member.getAllInvolvedRawTypes().stream()
+                                        .map(JavaClass::getName)
+                                        .map(name -> new ExposedType(member.getFullName(), name)));
         return Stream.concat(parents, members);
     }
 

@@ -55,18 +55,17 @@ final class StoredLoans implements LoanService {
     public Created<Loan> lend(Request request) {
         // For an unknown book, the catalog's fault propagates to our caller.
         var book = catalog.getBook(request.bookId());
-        return database.transaction(
-                () -> {
-                    var onLoan = copiesOnLoan(book.id());
-                    int copy =
-                            IntStream.rangeClosed(1, book.copies())
-                                    .filter(number -> !onLoan.contains(number))
-                                    .findFirst()
-                                    .orElseThrow(() -> new Fault(409, "book.away", ALL_ON_LOAN));
-                    var loan = loans.insert(newLoan(book, copy));
-                    events.copiesChanged(new LoanEvents.Copies(book.id(), onLoan.size() + 1));
-                    return Created.at("/loans/" + loan.id(), loan.shown());
-                });
+        return database.transaction(() -> {
+            var onLoan = copiesOnLoan(book.id());
+            int copy =
+                    IntStream.rangeClosed(1, book.copies())
+                            .filter(number -> !onLoan.contains(number))
+                            .findFirst()
+                            .orElseThrow(() -> new Fault(409, "book.away", ALL_ON_LOAN));
+            var loan = loans.insert(newLoan(book, copy));
+            events.copiesChanged(new LoanEvents.Copies(book.id(), onLoan.size() + 1));
+            return Created.at("/loans/" + loan.id(), loan.shown());
+        });
     }
 
     // endregion
@@ -87,26 +86,21 @@ final class StoredLoans implements LoanService {
 
     @Override
     public Loan takeBack(long id) {
-        return database.transaction(
-                () -> {
-                    var loan =
-                            loans.get(id)
-                                    .filter(each -> each.memberId() == reader())
-                                    .orElseThrow(
-                                            () ->
-                                                    new Fault(
-                                                            404,
-                                                            "loan.unknown",
-                                                            "There is no loan " + id + "."));
-                    if (loan.returned() != null) {
-                        return loan.shown();
-                    }
-                    var now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-                    loans.update(loan.returned(now));
-                    int stillOnLoan = copiesOnLoan(loan.bookId()).size();
-                    events.copiesChanged(new LoanEvents.Copies(loan.bookId(), stillOnLoan));
-                    return loan.returned(now).shown();
-                });
+        return database.transaction(() -> {
+            var loan =
+                    loans.get(id)
+                            .filter(each -> each.memberId() == reader())
+                            .orElseThrow(() ->
+                                    new Fault(404, "loan.unknown", "There is no loan " + id + "."));
+            if (loan.returned() != null) {
+                return loan.shown();
+            }
+            var now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+            loans.update(loan.returned(now));
+            int stillOnLoan = copiesOnLoan(loan.bookId()).size();
+            events.copiesChanged(new LoanEvents.Copies(loan.bookId(), stillOnLoan));
+            return loan.returned(now).shown();
+        });
     }
 
     @Override
@@ -126,16 +120,15 @@ final class StoredLoans implements LoanService {
                         .and(STORED_LOAN.IS_REMINDED.isFalse())
                         .and(STORED_LOAN.DUE.lt(clock.instant()));
         for (var loan : loans.select(isOverdue)) {
-            database.transaction(
-                    () -> {
-                        // The book may have come back since the select.
-                        var isStillOverdue = STORED_LOAN.ID.eq(loan.id()).and(isOverdue);
-                        if (loans.updateWhere(isStillOverdue, loan.reminded()) > 0) {
-                            reminders.overdue(
-                                    new ReminderEvents.Overdue(
-                                            loan.id(), loan.memberId(), loan.title(), loan.due()));
-                        }
-                    });
+            database.transaction(() -> {
+                // The book may have come back since the select.
+                var isStillOverdue = STORED_LOAN.ID.eq(loan.id()).and(isOverdue);
+                if (loans.updateWhere(isStillOverdue, loan.reminded()) > 0) {
+                    reminders.overdue(
+                            new ReminderEvents.Overdue(
+                                    loan.id(), loan.memberId(), loan.title(), loan.due()));
+                }
+            });
         }
     }
 }

@@ -38,14 +38,12 @@ final class AnyJson {
             throw refusal.apply("the message has an Any nested deeper than " + DEPTH_MAX);
         }
         return WellKnownShapes.packedIn(any, typeUrl)
-                .orElseThrow(
-                        () ->
-                                refusal.apply(
-                                        "the service does not know the type "
-                                                + typeUrl.substring(
-                                                        0,
-                                                        Math.min(typeUrl.length(), SHOWN_CHARS_MAX))
-                                                + " in an Any: use binary protobuf, or"
-                                                + " application/json with typeUrl and value"));
+                .orElseThrow(() ->
+                        refusal.apply(
+                                "the service does not know the type "
+                                        + typeUrl.substring(
+                                                0, Math.min(typeUrl.length(), SHOWN_CHARS_MAX))
+                                        + " in an Any: use binary protobuf, or"
+                                        + " application/json with typeUrl and value"));
     }
 }

@@ -46,11 +46,10 @@ public final class EitherJson {
     private static boolean hasNullCase(MessageShape message, Set<MessageShape> seen) {
         return seen.add(message)
                 && message.fields().stream()
-                        .anyMatch(
-                                field ->
-                                        takesNull(message, field)
-                                                || (field.kind() == FieldKind.MESSAGE
-                                                        && hasNullCase(field.message(), seen)));
+                        .anyMatch(field ->
+                                takesNull(message, field)
+                                        || (field.kind() == FieldKind.MESSAGE
+                                                && hasNullCase(field.message(), seen)));
     }
 
     private static boolean takesNull(MessageShape message, FieldShape field) {

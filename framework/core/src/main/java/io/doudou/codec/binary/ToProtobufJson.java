@@ -236,11 +236,10 @@ final class ToProtobufJson {
         } else if (field.isMap() && node instanceof Json.Members) {
             out.beginObject();
             node.members()
-                    .forEach(
-                            (key, value) -> {
-                                out.name(MapKeys.toProtobufJson(field.keyKind(), key));
-                                one(field, value);
-                            });
+                    .forEach((key, value) -> {
+                        out.name(MapKeys.toProtobufJson(field.keyKind(), key));
+                        one(field, value);
+                    });
             out.endObject();
         } else {
             one(field, node);

@@ -56,11 +56,10 @@ final class Unsigned32 {
     static boolean isIn(MessageShape message, Set<MessageShape> seen) {
         return seen.add(message)
                 && message.fields().stream()
-                        .anyMatch(
-                                field ->
-                                        field.kind() == FieldKind.MESSAGE
-                                                ? isIn(field.message(), seen)
-                                                : is(field.kind()));
+                        .anyMatch(field ->
+                                field.kind() == FieldKind.MESSAGE
+                                        ? isIn(field.message(), seen)
+                                        : is(field.kind()));
     }
 
     /** Whether any number of a document, in quotes or not, may be outside the range. */

@@ -66,10 +66,9 @@ final class LayoutText {
     static boolean isWithinLimits(String text) {
         return text.length() <= CHARS_MAX
                 && text.lines()
-                        .allMatch(
-                                line ->
-                                        line.startsWith(ENUM)
-                                                || line.split(",", -1).length - 2 <= FIELDS_MAX);
+                        .allMatch(line ->
+                                line.startsWith(ENUM)
+                                        || line.split(",", -1).length - 2 <= FIELDS_MAX);
     }
 
     private String lines(ProcedureShape shape) {

@@ -257,17 +257,10 @@ class DirectProtobufTest {
         }
         var message = many.toByteArray();
         var budget = new DecodingBudget(4 << 20, Duration.ZERO);
-        assertThatThrownBy(
-                        () ->
-                                Decoding.within(
-                                        budget,
-                                        () ->
-                                                DIRECT.read(
-                                                        wides,
-                                                        message,
-                                                        "wides",
-                                                        values,
-                                                        new Problems())))
+        assertThatThrownBy(() ->
+                        Decoding.within(
+                                budget,
+                                () -> DIRECT.read(wides, message, "wides", values, new Problems())))
                 .isEqualTo(DecodingBudget.tooLarge());
         assertThatExceptionOfType(Malformed.class)
                 .isThrownBy(() -> DIRECT.toJson(wides, message))

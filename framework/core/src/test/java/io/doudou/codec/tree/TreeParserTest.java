@@ -67,11 +67,10 @@ class TreeParserTest {
     void aFailureHasItsLineAndAReasonWithoutIt() {
         assertThatExceptionOfType(MalformedJsonException.class)
                 .isThrownBy(() -> lenient.parse("[\n1,\n?]"))
-                .satisfies(
-                        failure -> {
-                            assertThat(failure.line()).isEqualTo(3);
-                            assertThat(failure.reason()).contains("'?'").doesNotContain("line");
-                        });
+                .satisfies(failure -> {
+                    assertThat(failure.line()).isEqualTo(3);
+                    assertThat(failure.reason()).contains("'?'").doesNotContain("line");
+                });
     }
 
     private static String nested(int depth) {

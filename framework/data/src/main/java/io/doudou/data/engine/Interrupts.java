@@ -56,11 +56,10 @@ public final class Interrupts {
     /** Keeps all interrupts from the sockets of the step. Only a virtual thread loses them. */
     public static <X extends Throwable> void shielding(Action<X> step) throws X {
         if (Thread.currentThread().isVirtual()) {
-            Uninterruptible.call(
-                    () -> {
-                        step.run();
-                        return true;
-                    });
+            Uninterruptible.call(() -> {
+                step.run();
+                return true;
+            });
         } else {
             deferring(step);
         }

@@ -114,15 +114,14 @@ final class SqliteWaits {
 
     /** Runs a call that reads or sets the timeout, which SQLite has only with its own handler. */
     @Nullable Object withOwnTimeout(Call call) throws Throwable {
-        return uninterruptible(
-                () -> {
-                    removeHandler();
-                    try {
-                        return call.run();
-                    } finally {
-                        installHandler();
-                    }
-                });
+        return uninterruptible(() -> {
+            removeHandler();
+            try {
+                return call.run();
+            } finally {
+                installHandler();
+            }
+        });
     }
 
     /** To be called when the connection may have released a lock. */

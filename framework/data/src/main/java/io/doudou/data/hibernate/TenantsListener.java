@@ -59,19 +59,17 @@ final class TenantsListener
     /** Collections, natural ids and stateless sessions fill the cache without these events. */
     private void noteCached(SessionFactoryImplementor factory) {
         var model = factory.getMappingMetamodel();
-        model.forEachEntityDescriptor(
-                entity -> {
-                    if (entity.canReadFromCache() || entity.hasNaturalIdCache()) {
-                        Stream.of(entity.getQuerySpaces())
-                                .forEach(table -> caches.noteCached(table.toString()));
-                    }
-                });
-        model.forEachCollectionDescriptor(
-                collection -> {
-                    if (collection.hasCache()) {
-                        Stream.of(collection.getCollectionSpaces()).forEach(caches::noteCached);
-                    }
-                });
+        model.forEachEntityDescriptor(entity -> {
+            if (entity.canReadFromCache() || entity.hasNaturalIdCache()) {
+                Stream.of(entity.getQuerySpaces())
+                        .forEach(table -> caches.noteCached(table.toString()));
+            }
+        });
+        model.forEachCollectionDescriptor(collection -> {
+            if (collection.hasCache()) {
+                Stream.of(collection.getCollectionSpaces()).forEach(caches::noteCached);
+            }
+        });
     }
 
     @Override

@@ -88,11 +88,9 @@ final class HandlerTransactions {
                         Housekeeping.besideOtherSoleTransactions(
                                 database,
                                 () ->
-                                        run.kept.around(
-                                                () ->
-                                                        boundary.transaction(
-                                                                handler.terms(),
-                                                                () -> steps.run(run))));
+                                        run.kept.around(() ->
+                                                boundary.transaction(
+                                                        handler.terms(), () -> steps.run(run))));
         try {
             if (Housekeeping.isInTransaction(database)) {
                 return transaction.call();
@@ -170,14 +168,13 @@ final class HandlerTransactions {
                             HandlerTransactions.this::warn);
             lastAttempt = scope;
             T result =
-                    kept.during(
-                            () ->
-                                    Housekeeping.inSoleTransaction(
-                                            database,
-                                            handler.name(),
-                                            handler.terms(),
-                                            isStrict,
-                                            () -> scope.call(() -> timed(work))));
+                    kept.during(() ->
+                            Housekeeping.inSoleTransaction(
+                                    database,
+                                    handler.name(),
+                                    handler.terms(),
+                                    isStrict,
+                                    () -> scope.call(() -> timed(work))));
             scope.divergedRoutes().forEach(this::reportDivergence);
             return result;
         }

@@ -161,15 +161,14 @@ public final class Inbox implements Resource, OnceStore {
     public static UUID currentId() {
         return OnceScope.current()
                 .map(OnceScope::id)
-                .orElseGet(
-                        () -> {
-                            System.getLogger(Inbox.class.getName())
-                                    .log(
-                                            Level.WARNING,
-                                            "Inbox.currentId() is random outside of a method with"
-                                                    + " @Once and a receiver with once()");
-                            return UUID.randomUUID();
-                        });
+                .orElseGet(() -> {
+                    System.getLogger(Inbox.class.getName())
+                            .log(
+                                    Level.WARNING,
+                                    "Inbox.currentId() is random outside of a method with"
+                                            + " @Once and a receiver with once()");
+                    return UUID.randomUUID();
+                });
     }
 
     /**

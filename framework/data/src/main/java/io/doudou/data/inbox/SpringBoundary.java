@@ -49,10 +49,8 @@ record SpringBoundary(Database database, PlatformTransactionManager manager) imp
         var definition = new DefaultTransactionDefinition();
         terms.isolation().ifPresent(it -> definition.setIsolationLevelName("ISOLATION_" + it));
         terms.limit()
-                .ifPresent(
-                        it ->
-                                definition.setTimeout(
-                                        Math.toIntExact(it.plusMillis(999).toSeconds())));
+                .ifPresent(it ->
+                        definition.setTimeout(Math.toIntExact(it.plusMillis(999).toSeconds())));
         return definition;
     }
 }

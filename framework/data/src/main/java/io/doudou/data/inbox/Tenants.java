@@ -77,13 +77,12 @@ final class Tenants {
         var found = new TreeMap<String, String>();
         CallScope.current()
                 .metadata()
-                .forEach(
-                        (key, value) -> {
-                            var name = key.toLowerCase(Locale.ROOT);
-                            if (isTenant.test(name)) {
-                                found.put(name, value);
-                            }
-                        });
+                .forEach((key, value) -> {
+                    var name = key.toLowerCase(Locale.ROOT);
+                    if (isTenant.test(name)) {
+                        found.put(name, value);
+                    }
+                });
         // No metadata has this name.
         Attribution.of(CallScope.current())
                 .sentTenant()

@@ -132,12 +132,8 @@ final class Census implements AutoCloseable {
         Stream.concat(
                         waiting.stream().flatMap(group -> waiting(group).stream()),
                         later.stream().map(this::later))
-                .forEach(
-                        each ->
-                                all.merge(
-                                        each.name() + " " + each.topic(),
-                                        each,
-                                        UnqueuedEvents::plus));
+                .forEach(each ->
+                        all.merge(each.name() + " " + each.topic(), each, UnqueuedEvents::plus));
         known = Stream.concat(all.values().stream(), inForeignQueues().stream()).toList();
         return waiting;
     }
@@ -209,18 +205,16 @@ final class Census implements AutoCloseable {
 
     private void logProblems() {
         var problems = new HashMap<String, String>();
-        known.forEach(
-                each ->
-                        each.status()
-                                .failure()
-                                .ifPresent(problem -> problems.put(each.toString(), problem)));
+        known.forEach(each ->
+                each.status()
+                        .failure()
+                        .ifPresent(problem -> problems.put(each.toString(), problem)));
         logged.retainAll(problems.keySet());
-        problems.forEach(
-                (name, problem) -> {
-                    if (logged.add(name)) {
-                        LOG.log(Level.WARNING, "{0}", problem);
-                    }
-                });
+        problems.forEach((name, problem) -> {
+            if (logged.add(name)) {
+                LOG.log(Level.WARNING, "{0}", problem);
+            }
+        });
     }
 
     private void expire(RowGroup group) {

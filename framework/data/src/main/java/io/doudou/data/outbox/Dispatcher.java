@@ -365,11 +365,9 @@ final class Dispatcher implements AutoCloseable {
     private static boolean isOrdinaryBacklog(List<Attempt> round) {
         return round.size() >= EVENTS_MAX
                 && round.stream()
-                        .allMatch(
-                                it ->
-                                        it.isDelivered()
-                                                && !(it.event().hasKey()
-                                                        && it.event().mayHaveFollowers()));
+                        .allMatch(it ->
+                                it.isDelivered()
+                                        && !(it.event().hasKey() && it.event().mayHaveFollowers()));
     }
 
     /** Takes the short way as far as it leads; returns whether events may be left. */

@@ -141,13 +141,12 @@ final class FanOut {
         }
 
         return attempts.stream()
-                .map(
-                        each ->
-                                each.isDelivered()
-                                                && !each.event().isCopied()
-                                                && !served.contains(each.event().topic())
-                                        ? Attempt.withoutQueue(each.event())
-                                        : each)
+                .map(each ->
+                        each.isDelivered()
+                                        && !each.event().isCopied()
+                                        && !served.contains(each.event().topic())
+                                ? Attempt.withoutQueue(each.event())
+                                : each)
                 .toList();
     }
 

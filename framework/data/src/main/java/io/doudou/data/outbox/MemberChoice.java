@@ -80,11 +80,10 @@ final class MemberChoice {
         // The span of this delivery replaces that of the original transaction.
         var untraced = message.without("traceparent").without("tracestate");
         return message.scope()
-                .call(
-                        () ->
-                                queue.queue().isPresent()
-                                        ? toOne(members, untraced, progress, runner)
-                                        : toEach(members, untraced, token, progress));
+                .call(() ->
+                        queue.queue().isPresent()
+                                ? toOne(members, untraced, progress, runner)
+                                : toEach(members, untraced, token, progress));
     }
 
     private Verdict toOne(

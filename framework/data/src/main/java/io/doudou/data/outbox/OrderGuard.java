@@ -73,13 +73,12 @@ final class OrderGuard {
                         event.topic(),
                         event.key(),
                         event.id());
-        next.ifPresent(
-                id ->
-                        sql.execute(
-                                "update [doudou_outbox] set [due_at] = ? where [id] = ? and "
-                                        + Owner.NONE.rows(),
-                                owner.base(),
-                                id));
+        next.ifPresent(id ->
+                sql.execute(
+                        "update [doudou_outbox] set [due_at] = ? where [id] = ? and "
+                                + Owner.NONE.rows(),
+                        owner.base(),
+                        id));
         return next.isPresent();
     }
 

@@ -370,12 +370,8 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
         var problems = new ArrayList<String>();
         dispatcher.stall().ifPresent(problems::add);
         knownQueues()
-                .forEach(
-                        each ->
-                                each.worker()
-                                        .stall()
-                                        .or(each.status()::failure)
-                                        .ifPresent(problems::add));
+                .forEach(each ->
+                        each.worker().stall().or(each.status()::failure).ifPresent(problems::add));
         census.known().forEach(each -> each.status().failure().ifPresent(problems::add));
         if (!problems.isEmpty()) {
             int more = problems.size() - PROBLEMS_MAX;

@@ -141,16 +141,15 @@ final class OutboxQueue implements StoredQueue {
 
     /** Deletes the rows from before a time up to this state, and the queue if none is left. */
     private int delete(long lastState, long beforeMillis) {
-        return sql.transaction(
-                () -> {
-                    queues.lock(name);
-                    int deleted = table.clear(lastState, beforeMillis);
-                    table.repair();
-                    if (deadLetters.count() == 0 && table.waiting() == 0) {
-                        queues.delete(name);
-                    }
-                    return deleted;
-                });
+        return sql.transaction(() -> {
+            queues.lock(name);
+            int deleted = table.clear(lastState, beforeMillis);
+            table.repair();
+            if (deadLetters.count() == 0 && table.waiting() == 0) {
+                queues.delete(name);
+            }
+            return deleted;
+        });
     }
 
     @Override

@@ -174,9 +174,8 @@ final class OutboxQueues implements AutoCloseable {
         var pause = Duration.between(start, end).multipliedBy(PAUSE_PER_COUNT);
         countFrom = end.plus(pause.compareTo(PAUSE_MAX) < 0 ? pause : PAUSE_MAX);
         countBy = end.plus(POLL_INTERVAL);
-        open.forEach(
-                (name, queue) ->
-                        queue.update(counts.getOrDefault(name.id(), QueueCounts.NONE), retention));
+        open.forEach((name, queue) ->
+                queue.update(counts.getOrDefault(name.id(), QueueCounts.NONE), retention));
     }
 
     /** Before its first event, so that a queue whose members are down by then still gets it. */

@@ -175,12 +175,11 @@ final class OutboxTable {
             database.transaction(() -> recordOutcomes(attempts, true));
             return attempts;
         }
-        return sql.transaction(
-                () -> {
-                    var attempts = deliver(claim.get(), delivery);
-                    recordOutcomes(attempts, false);
-                    return attempts;
-                });
+        return sql.transaction(() -> {
+            var attempts = deliver(claim.get(), delivery);
+            recordOutcomes(attempts, false);
+            return attempts;
+        });
     }
 
     /** Delivers the first events, as far as they fit into memory. */
@@ -245,11 +244,10 @@ final class OutboxTable {
     /** Records outcomes after their round has ended. */
     void recordLate(List<Attempt> late) {
         var attempts = unsubscribed.note(late);
-        sql.transaction(
-                () -> {
-                    recordOutcomes(attempts, true);
-                    return true;
-                });
+        sql.transaction(() -> {
+            recordOutcomes(attempts, true);
+            return true;
+        });
     }
 
     /** Hides events from other processes for a while; call again before the lease expires. */

@@ -151,11 +151,10 @@ final class QueueWorker {
     private Duration timedStep() {
         isClaiming = true;
         try {
-            return timer.time(
-                    () ->
-                            claims.isEmpty()
-                                    ? step()
-                                    : Housekeeping.withReserve(table.sql().database(), this::step));
+            return timer.time(() ->
+                    claims.isEmpty()
+                            ? step()
+                            : Housekeeping.withReserve(table.sql().database(), this::step));
         } finally {
             isClaiming = false;
         }
@@ -188,12 +187,11 @@ final class QueueWorker {
 
     private void noteLeft(Map<PendingDelivery, Ending> over, Instant now) {
         leftUntil.values().removeIf(now::isAfter);
-        over.forEach(
-                (delivery, ending) -> {
-                    if (isLeft(ending) && leftUntil.size() < RUNNING_MAX) {
-                        leftUntil.put(delivery.id(), now.plus(LEFT_PAUSE));
-                    }
-                });
+        over.forEach((delivery, ending) -> {
+            if (isLeft(ending) && leftUntil.size() < RUNNING_MAX) {
+                leftUntil.put(delivery.id(), now.plus(LEFT_PAUSE));
+            }
+        });
     }
 
     private static boolean isLeft(Ending ending) {
@@ -270,18 +268,17 @@ final class QueueWorker {
         var isRenewing = !now.isBefore(renewAt);
         var claim =
                 table.sql()
-                        .transaction(
-                                () -> {
-                                    if (!new QueueTable(table.sql()).lock(table.queue())) {
-                                        return Claim.NONE;
-                                    }
-                                    over.forEach(this::record);
-                                    if (isRenewing) {
-                                        table.renew(others, now.plus(LEASE));
-                                        others.forEach(this::noteMember);
-                                    }
-                                    return claim(others, room, now);
-                                });
+                        .transaction(() -> {
+                            if (!new QueueTable(table.sql()).lock(table.queue())) {
+                                return Claim.NONE;
+                            }
+                            over.forEach(this::record);
+                            if (isRenewing) {
+                                table.renew(others, now.plus(LEASE));
+                                others.forEach(this::noteMember);
+                            }
+                            return claim(others, room, now);
+                        });
         if (isRenewing) {
             renewAt = now.plus(POLL_INTERVAL);
         }

@@ -123,11 +123,10 @@ final class ScheduledEvents implements AutoCloseable {
                         .toList();
         var due = first.stream().filter(row -> !row.due().isAfter(now)).toList();
         if (!due.isEmpty()) {
-            sql.transaction(
-                    () -> {
-                        due.forEach(this::move);
-                        return true;
-                    });
+            sql.transaction(() -> {
+                due.forEach(this::move);
+                return true;
+            });
             whenMoved.run();
             return Duration.ZERO;
         }

@@ -35,9 +35,8 @@ final class StepTimer {
         return beganNanos
                 .map(began -> Duration.ofNanos(ticker.nanos() - began))
                 .filter(time -> time.compareTo(STEP_MAX) >= 0)
-                .map(
-                        time ->
-                                "%s has waited %s s for the database or the registry; look for locks on the tables doudou_outbox*"
-                                        .formatted(task, time.toSeconds()));
+                .map(time ->
+                        "%s has waited %s s for the database or the registry; look for locks on the tables doudou_outbox*"
+                                .formatted(task, time.toSeconds()));
     }
 }

@@ -128,10 +128,9 @@ final class DesiredTable {
         if (dialect == Dialect.H2
                 && !reference.tenant().isEmpty()
                 && record.references().stream()
-                        .anyMatch(
-                                it ->
-                                        it.column().equals(reference.column())
-                                                && it.options().matches("(?is).*\\bset\\s.*"))) {
+                        .anyMatch(it ->
+                                it.column().equals(reference.column())
+                                        && it.options().matches("(?is).*\\bset\\s.*"))) {
             omitted.add(
                     "on H2, %s.%s can refer to the row of another tenant, because its foreign key has \"set null\" or \"set default\""
                             .formatted(record.name(), reference.column()));

@@ -21,11 +21,10 @@ record ForeignRows(Planning planning, TableDetails table, ForeignKeyDefinition k
                         .formatted(table.name(), key.columns().getLast(), key.table());
         return planning.catalog()
                 .inspect(key.table())
-                .filter(
-                        other ->
-                                !table.key().isEmpty()
-                                        && key.referenced().stream()
-                                                .allMatch(it -> other.column(it).isPresent()))
+                .filter(other ->
+                        !table.key().isEmpty()
+                                && key.referenced().stream()
+                                        .allMatch(it -> other.column(it).isPresent()))
                 .map(_ -> Step.of(words, failingWith(message())));
     }
 

@@ -41,10 +41,8 @@ record IndexRow(
         var byName = new LinkedHashMap<String, List<IndexRow>>();
         rows.stream()
                 .filter(row -> !row.primary())
-                .forEach(
-                        row ->
-                                byName.computeIfAbsent(row.index(), _ -> new ArrayList<>())
-                                        .add(row));
+                .forEach(row ->
+                        byName.computeIfAbsent(row.index(), _ -> new ArrayList<>()).add(row));
         return byName.values().stream().map(IndexRow::index).toList();
     }
 

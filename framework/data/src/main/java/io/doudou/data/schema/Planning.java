@@ -88,10 +88,8 @@ record Planning(Catalog catalog, Purpose purpose, boolean allowDrop, List<Desire
     boolean areReferrersOnline(String table) throws SQLException {
         for (var each : tables) {
             if (each.details().foreignKeys().stream()
-                    .anyMatch(
-                            key ->
-                                    key.hasTenant()
-                                            && key.definition().table().equalsIgnoreCase(table))) {
+                    .anyMatch(key ->
+                            key.hasTenant() && key.definition().table().equalsIgnoreCase(table))) {
                 var stored = catalog.inspect(each.details().name());
                 if (stored.isEmpty() || !isOnline(stored.get())) {
                     return false;

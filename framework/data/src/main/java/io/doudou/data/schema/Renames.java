@@ -78,11 +78,10 @@ final class Renames {
     }
 
     private void note(Map.Entry<String, String> rename, Optional<String> problem) {
-        problem.ifPresent(
-                reason ->
-                        problems.add(
-                                "--rename %s:%s matches nothing: %s"
-                                        .formatted(rename.getKey(), rename.getValue(), reason)));
+        problem.ifPresent(reason ->
+                problems.add(
+                        "--rename %s:%s matches nothing: %s"
+                                .formatted(rename.getKey(), rename.getValue(), reason)));
     }
 
     /** Returns why the rename is impossible, if it is. */

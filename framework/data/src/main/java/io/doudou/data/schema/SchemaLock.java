@@ -31,11 +31,10 @@ record SchemaLock(Catalog catalog) {
 
     /** A lock that ends with its transaction also works behind PgBouncer. */
     private <T> T postgres(Catalog.Work<T> work) throws SQLException {
-        return catalog.inTransaction(
-                () -> {
-                    catalog.execute("select pg_advisory_xact_lock(" + POSTGRES_KEY + ")");
-                    return work.run();
-                });
+        return catalog.inTransaction(() -> {
+            catalog.execute("select pg_advisory_xact_lock(" + POSTGRES_KEY + ")");
+            return work.run();
+        });
     }
 
     private <T> T mySql(Catalog.Work<T> work) throws SQLException {

@@ -54,11 +54,10 @@ final class SchemaSnapshot {
                         .collect(joining("\n"));
         return parts.stream()
                 .filter(part -> !states.contains(part.state()) && !isMentioned(part, said))
-                .map(
-                        part ->
-                                "this migration also "
-                                        + (names.contains(part.name()) ? "changes " : "drops ")
-                                        + part.name())
+                .map(part ->
+                        "this migration also "
+                                + (names.contains(part.name()) ? "changes " : "drops ")
+                                + part.name())
                 .toList();
     }
 

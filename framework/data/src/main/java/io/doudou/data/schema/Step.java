@@ -78,11 +78,10 @@ public record Step(Change change, String warning, boolean online, List<String> u
         if (online
                 && catalog.dialect() == Dialect.POSTGRES
                 && sql.contains(" validate constraint ")) {
-            catalog.inTransaction(
-                    () -> {
-                        catalog.execute(sql);
-                        return true;
-                    });
+            catalog.inTransaction(() -> {
+                catalog.execute(sql);
+                return true;
+            });
         } else {
             catalog.execute(sql);
         }

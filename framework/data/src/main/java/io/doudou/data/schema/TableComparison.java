@@ -178,17 +178,14 @@ final class TableComparison {
         boolean isDeclared =
                 wanted.indexes().stream()
                         .map(IndexDetails::definition)
-                        .anyMatch(
-                                each ->
-                                        each.isEquivalent(index)
-                                                || each.name().equalsIgnoreCase(old.name()));
+                        .anyMatch(each ->
+                                each.isEquivalent(index)
+                                        || each.name().equalsIgnoreCase(old.name()));
         // MySQL creates an index for each foreign key.
         boolean isOfForeignKey =
                 found.foreignKeys().stream()
-                        .anyMatch(
-                                key ->
-                                        key.definition().hasColumns(index.columns())
-                                                && !getsTenant(key));
+                        .anyMatch(key ->
+                                key.definition().hasColumns(index.columns()) && !getsTenant(key));
         if (!isDeclared
                 && !isOfForeignKey
                 && sides.allows(Words.drop("index", old.name(), wanted.name()))) {
@@ -279,14 +276,9 @@ final class TableComparison {
     private boolean getsTenant(ForeignKeyDetails old) {
         var successors =
                 wanted.foreignKeys().stream()
-                        .filter(
-                                key ->
-                                        old.definition()
-                                                .hasColumns(
-                                                        List.of(
-                                                                key.definition()
-                                                                        .columns()
-                                                                        .getLast())))
+                        .filter(key ->
+                                old.definition()
+                                        .hasColumns(List.of(key.definition().columns().getLast())))
                         .toList();
         return successors.size() == 1 && successors.getFirst().hasTenant();
     }
@@ -318,11 +310,8 @@ final class TableComparison {
         if (sides.planning().dialect() == Dialect.SQLITE) {
             unnamed.stream()
                     .filter(condition -> !has(sides.normalized().checks(), condition))
-                    .forEach(
-                            condition ->
-                                    draft.keep(
-                                            "the check (%s) of %s"
-                                                    .formatted(condition, wanted.name())));
+                    .forEach(condition ->
+                            draft.keep("the check (%s) of %s".formatted(condition, wanted.name())));
         }
     }
 

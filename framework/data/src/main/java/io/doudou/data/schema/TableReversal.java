@@ -164,10 +164,8 @@ final class TableReversal {
             case String name when name.startsWith(ComponentKinds.LIST) -> "List";
             default ->
                     Stream.of(kind.name().split("_"))
-                            .map(
-                                    word ->
-                                            word.charAt(0)
-                                                    + word.substring(1).toLowerCase(Locale.ROOT))
+                            .map(word ->
+                                    word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                             .collect(joining());
         };
     }

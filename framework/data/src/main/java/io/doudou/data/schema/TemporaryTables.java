@@ -18,11 +18,10 @@ record TemporaryTables(Catalog catalog) {
         var create = ddl.createTemporary(sketch(wanted));
         if (catalog.dialect() == Dialect.POSTGRES) {
             // A pooler such as PgBouncer keeps to one server connection only within a transaction.
-            return catalog.rolledBack(
-                    () -> {
-                        catalog.execute(create);
-                        return catalog.inspect(NAME).orElseThrow();
-                    });
+            return catalog.rolledBack(() -> {
+                catalog.execute(create);
+                return catalog.inspect(NAME).orElseThrow();
+            });
         }
         catalog.execute(create);
         try {
@@ -60,10 +59,9 @@ record TemporaryTables(Catalog catalog) {
             return catalog.dialect() == Dialect.SQLITE ? key : List.of();
         }
         return columns.stream()
-                .filter(
-                        column ->
-                                column.definition().generated()
-                                        || column.type().matches("(?is).*\\bauto_increment\\b.*"))
+                .filter(column ->
+                        column.definition().generated()
+                                || column.type().matches("(?is).*\\bauto_increment\\b.*"))
                 .map(ColumnDetails::name)
                 .toList();
     }

@@ -103,32 +103,18 @@ abstract class ChildrenContract {
         var mine = orders.insert(order(2));
         var theirs = orders.insert(order(1));
         var first = mine.lines().getFirst();
-        database.transaction(
-                () -> {
-                    refuses(
-                            ConstraintViolated.class,
-                            mine.withLines(theirs.lines()),
-                            "another record");
-                    refuses(
-                            ConstraintViolated.class,
-                            mine.withLines(List.of(first, first)),
-                            "twice");
-                    refuses(
-                            StaleRow.class,
-                            mine.withLines(List.of(new Line(99, "", 1))),
-                            "no row 99");
-                    refuses(
-                            StaleRow.class,
-                            new Order(mine.id(), "Eve", List.of(), 7),
-                            "was changed");
-                    refuses(
-                            ValueRefused.class,
-                            mine.withLines(List.of(new Line(0, "x".repeat(300), 1))),
-                            "255");
-                    assertThatExceptionOfType(ConstraintViolated.class)
-                            .isThrownBy(
-                                    () -> orders.insert(new Order(0, "Eve", theirs.lines(), 0)));
-                });
+        database.transaction(() -> {
+            refuses(ConstraintViolated.class, mine.withLines(theirs.lines()), "another record");
+            refuses(ConstraintViolated.class, mine.withLines(List.of(first, first)), "twice");
+            refuses(StaleRow.class, mine.withLines(List.of(new Line(99, "", 1))), "no row 99");
+            refuses(StaleRow.class, new Order(mine.id(), "Eve", List.of(), 7), "was changed");
+            refuses(
+                    ValueRefused.class,
+                    mine.withLines(List.of(new Line(0, "x".repeat(300), 1))),
+                    "255");
+            assertThatExceptionOfType(ConstraintViolated.class)
+                    .isThrownBy(() -> orders.insert(new Order(0, "Eve", theirs.lines(), 0)));
+        });
         assertThat(orders.update(new Order(99, "Eve", order(1).lines(), 0))).isEmpty();
         assertThat(orders.selectAll(ORDER.ID)).containsExactly(mine, theirs);
     }

@@ -48,11 +48,10 @@ class DaoMethodsTest {
     @BeforeEach
     void createTables() {
         Tables.update(database, Order.class);
-        database.recordSpans(
-                (name, _) -> {
-                    statements.add(name);
-                    return new Ignored();
-                });
+        database.recordSpans((name, _) -> {
+            statements.add(name);
+            return new Ignored();
+        });
     }
 
     @Test
@@ -111,13 +110,12 @@ class DaoMethodsTest {
 
     @Test
     void writesStoreTheChildren() {
-        writes().forEach(
-                        (name, write) -> {
-                            var written = write.apply(orders.insert(order(1)));
-                            assertThat(written.lines()).as(name).hasSize(3);
-                            assertThat(orders.get(written.id())).as(name).contains(written);
-                            assertThat(orders.insertIfAbsent(written)).isEmpty();
-                        });
+        writes().forEach((name, write) -> {
+            var written = write.apply(orders.insert(order(1)));
+            assertThat(written.lines()).as(name).hasSize(3);
+            assertThat(orders.get(written.id())).as(name).contains(written);
+            assertThat(orders.insertIfAbsent(written)).isEmpty();
+        });
     }
 
     private Map<String, Consumer<Order>> columnWrites() {
@@ -143,14 +141,13 @@ class DaoMethodsTest {
     @Test
     void writesOfNamedColumnsLeaveTheChildren() {
         columnWrites()
-                .forEach(
-                        (name, write) -> {
-                            var old = orders.insert(order(2));
-                            write.accept(new Order(old.id(), "Eve", List.of(), 0));
-                            assertThat(orders.get(old.id()))
-                                    .as(name)
-                                    .contains(new Order(old.id(), "Eve", old.lines(), 1));
-                        });
+                .forEach((name, write) -> {
+                    var old = orders.insert(order(2));
+                    write.accept(new Order(old.id(), "Eve", List.of(), 0));
+                    assertThat(orders.get(old.id()))
+                            .as(name)
+                            .contains(new Order(old.id(), "Eve", old.lines(), 1));
+                });
     }
 
     private Map<String, Consumer<Long>> deletes() {
@@ -162,11 +159,10 @@ class DaoMethodsTest {
     void deletesRemoveTheChildrenWithoutACascade() {
         database.jooq().execute("set referential_integrity false");
         deletes()
-                .forEach(
-                        (name, delete) -> {
-                            delete.accept(orders.insert(order(2)).id());
-                            assertThat(database.jooq().fetchCount(ORDER_LINES)).as(name).isZero();
-                        });
+                .forEach((name, delete) -> {
+                    delete.accept(orders.insert(order(2)).id());
+                    assertThat(database.jooq().fetchCount(ORDER_LINES)).as(name).isZero();
+                });
     }
 
     private Map<String, Runnable> refusals() {
@@ -180,11 +176,10 @@ class DaoMethodsTest {
     @Test
     void theOthersRefuse() {
         refusals()
-                .forEach(
-                        (name, call) ->
-                                assertThatExceptionOfType(UnsupportedOperationException.class)
-                                        .isThrownBy(call::run)
-                                        .withMessageStartingWith(name + " cannot tell"));
+                .forEach((name, call) ->
+                        assertThatExceptionOfType(UnsupportedOperationException.class)
+                                .isThrownBy(call::run)
+                                .withMessageStartingWith(name + " cannot tell"));
     }
 
     @Test

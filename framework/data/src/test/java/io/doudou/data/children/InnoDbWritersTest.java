@@ -41,10 +41,9 @@ class InnoDbWritersTest {
             write(_ -> database.transaction(() -> baskets.insert(new Basket(0, "a", TEA))));
             database.jooq().execute("create index by_basket on basket_items (basket_id)");
             var empty = baskets.insertAll(Collections.nCopies(100, new Basket(0, "a", List.of())));
-            write(
-                    i ->
-                            database.transaction(
-                                    () -> baskets.update(new Basket(empty.get(i).id(), "a", TEA))));
+            write(i ->
+                    database.transaction(
+                            () -> baskets.update(new Basket(empty.get(i).id(), "a", TEA))));
 
             assertThat(baskets.selectAll()).hasSize(200).allMatch(it -> it.items().size() == 1);
         }

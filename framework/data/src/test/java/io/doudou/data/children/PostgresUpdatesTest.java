@@ -60,17 +60,12 @@ class PostgresUpdatesTest {
                 .isThrownBy(() -> orders.update(withQuantity(-1)));
         assertThat(orders.get(order.id())).contains(order);
 
-        database.transaction(
-                () -> {
-                    assertThatExceptionOfType(ConstraintViolated.class)
-                            .isThrownBy(
-                                    () ->
-                                            database.jooq()
-                                                    .execute(
-                                                            "update t_order_lines set quantity ="
-                                                                    + " -1"));
-                    assertThat(orders.update(withQuantity(5))).isPresent();
-                });
+        database.transaction(() -> {
+            assertThatExceptionOfType(ConstraintViolated.class)
+                    .isThrownBy(() ->
+                            database.jooq().execute("update t_order_lines set quantity =" + " -1"));
+            assertThat(orders.update(withQuantity(5))).isPresent();
+        });
     }
 
     @Test

@@ -190,10 +190,9 @@ abstract class RandomTreesContract {
             var writers =
                     CompletableFuture.allOf(
                             IntStream.rangeClosed(1, WRITERS)
-                                    .mapToObj(
-                                            i ->
-                                                    CompletableFuture.runAsync(
-                                                            () -> writer.accept(i), threads))
+                                    .mapToObj(i ->
+                                            CompletableFuture.runAsync(
+                                                    () -> writer.accept(i), threads))
                                     .toArray(CompletableFuture[]::new));
             do {
                 seen.add(read.get());

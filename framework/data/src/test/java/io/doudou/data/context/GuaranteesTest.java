@@ -165,26 +165,17 @@ class GuaranteesTest {
     /** A row that had escaped the rollback would make the second attempt fail for its key. */
     private void work(TillNode node, Way way) {
         node.store(OWN_ROW + way.ordinal());
-        way.run(
-                () -> {
-                    var trace = CallScope.current().traceParent().orElseThrow().split("-")[1];
-                    seen.add(
-                            way
-                                    + " "
-                                    + Caller.current().name()
-                                    + " "
-                                    + Tenant.current()
-                                    + " "
-                                    + trace);
-                    node.bank().once(way.ordinal());
-                    try {
-                        node.store(way.ordinal());
-                    } catch (StatementRefused refusal) {
-                        assertThat(refusal)
-                                .hasMessageContaining("another thread than the transaction");
-                        refused.add(way);
-                    }
-                });
+        way.run(() -> {
+            var trace = CallScope.current().traceParent().orElseThrow().split("-")[1];
+            seen.add(way + " " + Caller.current().name() + " " + Tenant.current() + " " + trace);
+            node.bank().once(way.ordinal());
+            try {
+                node.store(way.ordinal());
+            } catch (StatementRefused refusal) {
+                assertThat(refusal).hasMessageContaining("another thread than the transaction");
+                refused.add(way);
+            }
+        });
     }
 
     private void charge(TillNode bank, int number) {

@@ -79,14 +79,13 @@ class TransactionThreadsTest {
                 var other = Database.at(Databases.create(Dialect.H2))) {
             Tables.update(other, Posting.class);
             var twins = PostingDao.of(second);
-            database.transaction(
-                    () -> {
-                        assertThatThrownBy(() -> twins.insert(new Posting(1, 0)))
-                                .hasStackTraceContaining("another Database object");
-                        assertThat(twins.countAll()).isZero();
-                        second.unchecked(() -> twins.insert(new Posting(2, 0)));
-                        PostingDao.of(other).insert(new Posting(3, 0));
-                    });
+            database.transaction(() -> {
+                assertThatThrownBy(() -> twins.insert(new Posting(1, 0)))
+                        .hasStackTraceContaining("another Database object");
+                assertThat(twins.countAll()).isZero();
+                second.unchecked(() -> twins.insert(new Posting(2, 0)));
+                PostingDao.of(other).insert(new Posting(3, 0));
+            });
         }
         assertThat(postings.countAll()).isOne();
     }
@@ -140,10 +139,9 @@ class TransactionThreadsTest {
     void noWriteEscapesATransactionOfJooq(Way way) {
         open("0.6.0");
 
-        assertThatThrownBy(
-                        () ->
-                                Caller.PROGRAM.run(
-                                        () -> database.jooq().transaction(_ -> writeAndFail(way))))
+        assertThatThrownBy(() ->
+                        Caller.PROGRAM.run(
+                                () -> database.jooq().transaction(_ -> writeAndFail(way))))
                 .hasMessageContaining(way.joins ? "the work fails" : "another thread");
         assertThat(postings.selectAll()).isEmpty();
     }
@@ -153,13 +151,11 @@ class TransactionThreadsTest {
     void aThreadMayReadInATransactionAndWriteAfterItsCommit(Way way) {
         open("0.6.0");
 
-        Caller.PROGRAM.run(
-                () ->
-                        database.transaction(
-                                () -> {
-                                    way.run(() -> assertThat(postings.selectAll()).isEmpty());
-                                    database.afterCommit(() -> way.run(this::write));
-                                }));
+        Caller.PROGRAM.run(() ->
+                database.transaction(() -> {
+                    way.run(() -> assertThat(postings.selectAll()).isEmpty());
+                    database.afterCommit(() -> way.run(this::write));
+                }));
 
         assertThat(postings.selectAll()).hasSize(1);
     }
@@ -181,12 +177,9 @@ class TransactionThreadsTest {
     void aTaskCannotAddAnActionThatWouldOutliveARollback() {
         open("0.6.0");
 
-        assertThatThrownBy(
-                        () ->
-                                database.transaction(
-                                        () ->
-                                                Way.EXECUTOR.run(
-                                                        () -> database.afterCommit(() -> {}))))
+        assertThatThrownBy(() ->
+                        database.transaction(
+                                () -> Way.EXECUTOR.run(() -> database.afterCommit(() -> {}))))
                 .hasMessageContaining("would also run after a rollback");
     }
 
@@ -199,23 +192,20 @@ class TransactionThreadsTest {
                         assertThat(database.jooq().fetchValue("select reverse('ab')"))
                                 .isEqualTo("ba");
 
-        database.transaction(
-                () -> {
-                    assertThatThrownBy(() -> Way.EXECUTOR.run(query))
-                            .hasMessageContaining("a function that may write");
-                    Way.EXECUTOR.run(
-                            () -> database.transaction(Transaction.PLAIN.readOnly(), query::run));
-                });
+        database.transaction(() -> {
+            assertThatThrownBy(() -> Way.EXECUTOR.run(query))
+                    .hasMessageContaining("a function that may write");
+            Way.EXECUTOR.run(() -> database.transaction(Transaction.PLAIN.readOnly(), query::run));
+        });
     }
 
     @Test
     void aScopeFromATransactionMayWriteAfterItsEnd() {
         open("0.6.0");
         var scope =
-                database.transaction(
-                        () -> {
-                            return CallScope.current();
-                        });
+                database.transaction(() -> {
+                    return CallScope.current();
+                });
 
         Bounded.joined(
                 runAsync(
@@ -231,12 +221,11 @@ class TransactionThreadsTest {
         var bolt = Tenant.of("bolt");
         var query = database.jooq().select(DSL.one().convertFrom(_ -> Tenant.current().id()));
 
-        Tenant.ALL.run(
-                () -> {
-                    assertThat(bolt.call(query::fetchStream).map(it -> it.value1()))
-                            .containsExactly("bolt");
-                    assertThat(query.fetchStream().map(it -> it.value1())).containsExactly("*");
-                });
+        Tenant.ALL.run(() -> {
+            assertThat(bolt.call(query::fetchStream).map(it -> it.value1()))
+                    .containsExactly("bolt");
+            assertThat(query.fetchStream().map(it -> it.value1())).containsExactly("*");
+        });
     }
 
     @ParameterizedTest
@@ -299,11 +288,9 @@ class TransactionThreadsTest {
             Runnable work =
                     () -> {
                         // On a busy machine, a call may be dropped before it begins.
-                        eventually(
-                                () ->
-                                        catchThrowable(() -> TillClient.of(node.app).write(1))
-                                                        != null
-                                                && !node.stored().isEmpty());
+                        eventually(() ->
+                                catchThrowable(() -> TillClient.of(node.app).write(1)) != null
+                                        && !node.stored().isEmpty());
                         assertThat(node.stored()).containsExactly(1L, 2L);
                         throw new IllegalStateException("the work fails");
                     };

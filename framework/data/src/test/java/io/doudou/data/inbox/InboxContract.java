@@ -347,11 +347,10 @@ abstract class InboxContract {
 
     private String resultAt(Inbox node, OnceKey key) throws Exception {
         var outcomes = new ArrayList<String>();
-        eventually(
-                () -> {
-                    outcomes.add(Keys.run(node, key, this::post));
-                    return !outcomes.getLast().equals("still running");
-                });
+        eventually(() -> {
+            outcomes.add(Keys.run(node, key, this::post));
+            return !outcomes.getLast().equals("still running");
+        });
         return outcomes.getLast().replaceFirst("done |repeated ", "");
     }
 

@@ -147,10 +147,8 @@ class MixedReleasesTest {
         var folder = parent.resolve(commit);
         var libraries =
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                        .filter(
-                                it ->
-                                        it.endsWith(".jar")
-                                                && !new File(it).getName().startsWith("doudou"))
+                        .filter(it ->
+                                it.endsWith(".jar") && !new File(it).getName().startsWith("doudou"))
                         .collect(Collectors.joining(File.pathSeparator));
         var script =
                 new ProcessBuilder("../../dev/earlier-inbox", commit, libraries, folder.toString());

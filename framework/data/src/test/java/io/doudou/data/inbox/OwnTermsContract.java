@@ -93,43 +93,36 @@ abstract class OwnTermsContract {
             int seat = i;
             Bounded.all(
                     random.longs(4, 0, 3_000_000)
-                            .mapToObj(
-                                    nanos ->
-                                            (Callable<Boolean>)
-                                                    () -> {
-                                                        Runnable buying =
-                                                                () -> {
-                                                                    number(
-                                                                            "select stock from"
-                                                                                    + " hall");
-                                                                    LockSupport.parkNanos(nanos);
-                                                                    method.accept(seat);
-                                                                };
-                                                        try {
-                                                            if (isOnce) {
-                                                                run(
-                                                                        inbox.forHandler(handler),
-                                                                        buying);
-                                                            } else {
-                                                                buying.run();
-                                                            }
-                                                        } catch (Fault declined) {
-                                                            assertThat(declined.status())
-                                                                    .isEqualTo(402);
-                                                        }
-                                                        return true;
-                                                    })
+                            .mapToObj(nanos ->
+                                    (Callable<Boolean>)
+                                            () -> {
+                                                Runnable buying =
+                                                        () -> {
+                                                            number("select stock from" + " hall");
+                                                            LockSupport.parkNanos(nanos);
+                                                            method.accept(seat);
+                                                        };
+                                                try {
+                                                    if (isOnce) {
+                                                        run(inbox.forHandler(handler), buying);
+                                                    } else {
+                                                        buying.run();
+                                                    }
+                                                } catch (Fault declined) {
+                                                    assertThat(declined.status()).isEqualTo(402);
+                                                }
+                                                return true;
+                                            })
                             .toList());
         }
         return sql("delete from ticket");
     }
 
     private void sellBehindALock(int seat) {
-        database.transaction(
-                () -> {
-                    sql("update hall set stock = stock where id = 1");
-                    sell(seat);
-                });
+        database.transaction(() -> {
+            sql("update hall set stock = stock where id = 1");
+            sell(seat);
+        });
     }
 
     private void sell(int seat) {
@@ -194,14 +187,13 @@ abstract class OwnTermsContract {
                         assertThatThrownBy(() -> database.transaction(() -> decline(2)))
                                 .isInstanceOf(Fault.class));
         try (var log = new LogLines("io.doudou.data")) {
-            assertThatThrownBy(
-                            () ->
-                                    run(
-                                            inbox,
-                                            () -> {
-                                                database.transaction(() -> sell(3));
-                                                decline(4);
-                                            }))
+            assertThatThrownBy(() ->
+                            run(
+                                    inbox,
+                                    () -> {
+                                        database.transaction(() -> sell(3));
+                                        decline(4);
+                                    }))
                     .isInstanceOf(Fault.class);
             assertThat(log.with("Inbox.keep")).hasSize(1);
         }
@@ -217,12 +209,11 @@ abstract class OwnTermsContract {
         var runs = new AtomicInteger();
         Runnable method =
                 () -> {
-                    Inbox.keep(
-                            () ->
-                                    sql(
-                                            runs.incrementAndGet() == 1
-                                                    ? "update hall set stock = 1"
-                                                    : "nonsense"));
+                    Inbox.keep(() ->
+                            sql(
+                                    runs.incrementAndGet() == 1
+                                            ? "update hall set stock = 1"
+                                            : "nonsense"));
                     Inbox.keep(() -> sql("insert into ticket values (1)"));
                     Thread.currentThread().interrupt();
                     throw new Fault(504, "bank.slow", "The bank has not responded.");

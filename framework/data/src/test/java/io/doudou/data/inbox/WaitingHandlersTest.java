@@ -93,11 +93,10 @@ class WaitingHandlersTest {
                 var frozen = Inbox.of(database);
                 var other = Inbox.of(database)) {
             var patient =
-                    Bounded.started(
-                            () ->
-                                    CallScope.NONE
-                                            .within(Duration.ofMinutes(5), Ticker.system())
-                                            .call(() -> frozen.run(call("patient"), this::await)));
+                    Bounded.started(() ->
+                            CallScope.NONE
+                                    .within(Duration.ofMinutes(5), Ticker.system())
+                                    .call(() -> frozen.run(call("patient"), this::await)));
             begun.acquire();
             var first = begin(frozen, Keys::call, 1, 1).getFirst();
 
@@ -119,10 +118,8 @@ class WaitingHandlersTest {
             throws InterruptedException {
         var all =
                 IntStream.range(0, count)
-                        .mapToObj(
-                                i ->
-                                        Bounded.started(
-                                                () -> store.run(keys.apply("" + i), this::await)))
+                        .mapToObj(i ->
+                                Bounded.started(() -> store.run(keys.apply("" + i), this::await)))
                         .toList();
         assertThat(begun.tryAcquire(running, Bounded.SECONDS, TimeUnit.SECONDS)).isTrue();
         return all;

@@ -107,13 +107,11 @@ abstract class Clinic {
     /** Runs work in a transaction that then fails. */
     static void failing(Boundary transaction, Runnable work) {
         var planted = new IllegalStateException("planted");
-        assertThatThrownBy(
-                        () ->
-                                transaction.around(
-                                        () -> {
-                                            work.run();
-                                            throw planted;
-                                        }))
+        assertThatThrownBy(() ->
+                        transaction.around(() -> {
+                            work.run();
+                            throw planted;
+                        }))
                 .isSameAs(planted);
     }
 

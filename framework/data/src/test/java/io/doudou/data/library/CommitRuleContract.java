@@ -68,11 +68,10 @@ abstract class CommitRuleContract extends Clinic {
                 List.<Runnable>of(() -> post(1), () -> addPet(1), () -> ours(() -> post(1)))) {
             assertThatThrownBy(() -> spring.around(write)).hasMessageContaining("a lazy proxy");
         }
-        spring.around(
-                () -> {
-                    assertThat(PostingDao.of(database).get(1L)).isEmpty();
-                    new JdbcTemplate(source).update("insert into pet values (2)");
-                });
+        spring.around(() -> {
+            assertThat(PostingDao.of(database).get(1L)).isEmpty();
+            new JdbcTemplate(source).update("insert into pet values (2)");
+        });
         assertThat(committed()).containsExactly(2);
         assertNothingIsBorrowed();
     }
@@ -88,12 +87,11 @@ abstract class CommitRuleContract extends Clinic {
                     }
                 };
         failing(spring, () -> post(1));
-        spring.around(
-                () -> {
-                    post(2);
-                    TransactionSynchronizationManager.registerSynchronization(listener);
-                    database.afterCommit(() -> failing(spring, () -> post(4)));
-                });
+        spring.around(() -> {
+            post(2);
+            TransactionSynchronizationManager.registerSynchronization(listener);
+            database.afterCommit(() -> failing(spring, () -> post(4)));
+        });
         assertThat(committed()).containsExactly(2, 3);
     }
 
@@ -101,11 +99,10 @@ abstract class CommitRuleContract extends Clinic {
     void aDecoratorMayBeUsedInTheTransactionOfAnotherDatabase() {
         var decorated = new JdbcTemplate(new DelegatingDataSource(database.dataSource()));
         spring(new DriverManagerDataSource(Databases.create(Dialect.H2)))
-                .around(
-                        () -> {
-                            decorated.update("insert into pet values (1)");
-                            post(2);
-                        });
+                .around(() -> {
+                    decorated.update("insert into pet values (1)");
+                    post(2);
+                });
         assertThat(committed()).containsExactly(1, 2);
     }
 
@@ -149,13 +146,11 @@ abstract class CommitRuleContract extends Clinic {
     void noCommentHidesACommit() {
         for (var comment :
                 List.of("/* a /* b */ c */", dialect == Dialect.H2 ? "// done\n" : "-- done\n")) {
-            assertThatThrownBy(
-                            () ->
-                                    ours(
-                                            () -> {
-                                                post(1);
-                                                jdbc.execute(comment + "commit");
-                                            }))
+            assertThatThrownBy(() ->
+                            ours(() -> {
+                                post(1);
+                                jdbc.execute(comment + "commit");
+                            }))
                     .hasMessageContaining("SQL must not begin or end");
         }
         assertThat(committed()).isEmpty();
@@ -188,11 +183,10 @@ abstract class CommitRuleContract extends Clinic {
     private void inUncommittedSession(SqlSessionFactory sessions) {
         try (var session = sessions.openSession()) {
             session.getMapper(PetMapper.class).count();
-            ours(
-                    () -> {
-                        session.getMapper(PetMapper.class).add(1);
-                        post(2);
-                    });
+            ours(() -> {
+                session.getMapper(PetMapper.class).add(1);
+                post(2);
+            });
         }
     }
 
@@ -228,22 +222,17 @@ abstract class CommitRuleContract extends Clinic {
     @Test
     void anEntityThatHibernateNeverWritesFailsTheTransaction() {
         var sessions = hibernate();
-        assertThatThrownBy(
-                        () ->
-                                ours(
-                                        () -> {
-                                            sessions.inSession(
-                                                    session -> session.persist(new Pet(1)));
-                                            post(2);
-                                        }))
+        assertThatThrownBy(() ->
+                        ours(() -> {
+                            sessions.inSession(session -> session.persist(new Pet(1)));
+                            post(2);
+                        }))
                 .hasMessageContaining("use inTransaction");
-        ours(
-                () ->
-                        sessions.inSession(
-                                session -> {
-                                    session.persist(new Pet(3));
-                                    session.beginTransaction().commit();
-                                }));
+        ours(() ->
+                sessions.inSession(session -> {
+                    session.persist(new Pet(3));
+                    session.beginTransaction().commit();
+                }));
         assertThat(committed()).containsExactly(3);
     }
 
@@ -318,15 +307,14 @@ abstract class CommitRuleContract extends Clinic {
 
     private void postAfterTimeout() {
         spring(database.dataSource())
-                .around(
-                        () -> {
-                            var holder =
-                                    (ConnectionHolder)
-                                            TransactionSynchronizationManager.getResource(
-                                                    database.dataSource());
-                            holder.setTimeoutInSeconds(-60);
-                            post(3);
-                        });
+                .around(() -> {
+                    var holder =
+                            (ConnectionHolder)
+                                    TransactionSynchronizationManager.getResource(
+                                            database.dataSource());
+                    holder.setTimeoutInSeconds(-60);
+                    post(3);
+                });
     }
 
     @Test
@@ -401,12 +389,11 @@ abstract class CommitRuleContract extends Clinic {
 
     private void persistManually(long id, Consumer<Session> then) {
         hibernate()
-                .inTransaction(
-                        session -> {
-                            session.setHibernateFlushMode(FlushMode.MANUAL);
-                            session.persist(new Pet(id));
-                            then.accept(session);
-                        });
+                .inTransaction(session -> {
+                    session.setHibernateFlushMode(FlushMode.MANUAL);
+                    session.persist(new Pet(id));
+                    then.accept(session);
+                });
     }
 
     @Test
@@ -452,11 +439,10 @@ abstract class CommitRuleContract extends Clinic {
                 this::ours,
                 () -> {
                     post(1);
-                    database.jdbc(
-                            connection -> {
-                                connection.unwrap(Connection.class).commit();
-                                return 0;
-                            });
+                    database.jdbc(connection -> {
+                        connection.unwrap(Connection.class).commit();
+                        return 0;
+                    });
                 });
         assertThat(committed()).isEmpty();
     }
@@ -480,29 +466,26 @@ abstract class CommitRuleContract extends Clinic {
     @Test
     void aSavepointInSqlUndoesTheActionsAfterIt() {
         var ran = new ArrayList<String>();
-        ours(
-                () -> {
-                    database.afterCommit(() -> ran.add("before"));
-                    jdbc.execute("savepoint a");
-                    database.afterCommit(() -> ran.add("undone"));
-                    jdbc.execute("savepoint b");
-                    database.jooq().execute("ROLLBACK TO SAVEPOINT A /* not b */");
-                    database.afterCommit(() -> ran.add("after"));
-                });
+        ours(() -> {
+            database.afterCommit(() -> ran.add("before"));
+            jdbc.execute("savepoint a");
+            database.afterCommit(() -> ran.add("undone"));
+            jdbc.execute("savepoint b");
+            database.jooq().execute("ROLLBACK TO SAVEPOINT A /* not b */");
+            database.afterCommit(() -> ran.add("after"));
+        });
         assertThat(ran).containsExactly("before", "after");
     }
 
     @Test
     void anErrorOfAnActionDoesNotFailTheCommittedTransaction() {
-        ours(
-                () -> {
-                    post(1);
-                    database.afterCommit(
-                            () -> {
-                                throw new AssertionError("planted");
-                            });
-                    database.afterCommit(() -> post(2));
-                });
+        ours(() -> {
+            post(1);
+            database.afterCommit(() -> {
+                throw new AssertionError("planted");
+            });
+            database.afterCommit(() -> post(2));
+        });
         assertThat(committed()).containsExactly(1, 2);
     }
 
@@ -520,14 +503,13 @@ abstract class CommitRuleContract extends Clinic {
                 new TransactionTemplate(new DataSourceTransactionManager(database.dataSource()));
         template.setPropagationBehavior(TransactionDefinition.PROPAGATION_SUPPORTS);
         boundary(template)
-                .around(
-                        () -> {
-                            ours(() -> addPet(1));
-                            addPet(2);
-                            failing(this::ours, () -> addPet(3));
-                            ours(() -> addPet(4));
-                            addPet(5);
-                        });
+                .around(() -> {
+                    ours(() -> addPet(1));
+                    addPet(2);
+                    failing(this::ours, () -> addPet(3));
+                    ours(() -> addPet(4));
+                    addPet(5);
+                });
         assertThat(committed()).containsExactly(1, 2, 4, 5);
         assertNothingIsBorrowed();
     }

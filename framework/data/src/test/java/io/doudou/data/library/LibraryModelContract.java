@@ -148,11 +148,10 @@ abstract class LibraryModelContract extends Clinic {
             case SPRING_LAZY -> inSpring(lazySpring, Propagation.REQUIRED, body);
             case HIBERNATE ->
                     hibernate()
-                            .inTransaction(
-                                    session -> {
-                                        session.persist(new Pet(row(own)));
-                                        body.run();
-                                    });
+                            .inTransaction(session -> {
+                                session.persist(new Pet(row(own)));
+                                body.run();
+                            });
             case MYBATIS -> {
                 try (var session = myBatis.openSession()) {
                     body.run();

@@ -56,19 +56,18 @@ abstract class RecipesContract extends Clinic {
     @BeforeEach
     void openOutbox() {
         var thread = Thread.currentThread();
-        database.recordSpans(
-                (name, _) -> {
-                    if (Thread.currentThread().equals(thread)) {
-                        spans.add(name);
-                    }
-                    return new SpanRecorder.Span() {
-                        @Override
-                        public void failed(Throwable failure) {}
+        database.recordSpans((name, _) -> {
+            if (Thread.currentThread().equals(thread)) {
+                spans.add(name);
+            }
+            return new SpanRecorder.Span() {
+                @Override
+                public void failed(Throwable failure) {}
 
-                        @Override
-                        public void close() {}
-                    };
-                });
+                @Override
+                public void close() {}
+            };
+        });
         outbox = Outbox.of(database, broker);
         // Waits for the outbox's tables.
         outbox.publish("start", Message.of(""));
@@ -91,11 +90,10 @@ abstract class RecipesContract extends Clinic {
                         .managedClass(Pet.class)
                         .property("jakarta.persistence.nonJtaDataSource", database.dataSource());
         try (var sessions = configuration.createEntityManagerFactory()) { // one for the program
-            database.transaction(
-                    () -> {
-                        sessions.inTransaction(session -> session.persist(new Pet(id)));
-                        outbox.publish("pets", event);
-                    });
+            database.transaction(() -> {
+                sessions.inTransaction(session -> session.persist(new Pet(id)));
+                outbox.publish("pets", event);
+            });
         }
         // endregion
     }
@@ -129,11 +127,10 @@ abstract class RecipesContract extends Clinic {
     private void withJdbi(long id, Message event) {
         // region: jdbi
         var jdbi = Jdbi.create(database.dataSource());
-        jdbi.useTransaction(
-                handle -> {
-                    handle.execute("insert into pet values (?)", id);
-                    outbox.publish("pets", event);
-                });
+        jdbi.useTransaction(handle -> {
+            handle.execute("insert into pet values (?)", id);
+            outbox.publish("pets", event);
+        });
         // endregion
     }
 

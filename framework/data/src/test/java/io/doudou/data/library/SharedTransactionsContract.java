@@ -69,11 +69,10 @@ abstract class SharedTransactionsContract extends Clinic {
                 Runnable work =
                         () -> {
                             post(1);
-                            inner.around(
-                                    () -> {
-                                        addPet(2);
-                                        database.afterCommit(() -> seen.addAll(committed()));
-                                    });
+                            inner.around(() -> {
+                                addPet(2);
+                                database.afterCommit(() -> seen.addAll(committed()));
+                            });
                             post(3);
                             assertThat(committed()).isEmpty();
                         };
@@ -89,22 +88,18 @@ abstract class SharedTransactionsContract extends Clinic {
     @Test
     void aCaughtRollbackEndsTheSurroundingTransaction() {
         for (var library : libraries()) {
-            assertThatThrownBy(
-                            () ->
-                                    ours(
-                                            () -> {
-                                                post(1);
-                                                failing(library, () -> post(2));
-                                            }))
+            assertThatThrownBy(() ->
+                            ours(() -> {
+                                post(1);
+                                failing(library, () -> post(2));
+                            }))
                     .isInstanceOf(StatementRefused.class)
                     .hasMessageContaining("nested database.transaction");
-            assertThatThrownBy(
-                            () ->
-                                    library.around(
-                                            () -> {
-                                                post(1);
-                                                failing(this::ours, () -> post(2));
-                                            }))
+            assertThatThrownBy(() ->
+                            library.around(() -> {
+                                post(1);
+                                failing(this::ours, () -> post(2));
+                            }))
                     .hasStackTraceContaining("cannot undo a part");
         }
         assertThat(committed()).isEmpty();
@@ -113,32 +108,29 @@ abstract class SharedTransactionsContract extends Clinic {
     @Test
     void aNestedTransactionContainsALibrarysRollback() {
         var libraries = libraries();
-        ours(
-                () -> {
-                    post(1);
-                    for (var library : libraries) {
-                        failing(work -> ours(() -> library.around(work)), () -> post(2));
-                        assertThatThrownBy(() -> ours(() -> failing(library, () -> post(2))))
-                                .isInstanceOf(StatementRefused.class);
-                    }
-                    post(3);
-                });
+        ours(() -> {
+            post(1);
+            for (var library : libraries) {
+                failing(work -> ours(() -> library.around(work)), () -> post(2));
+                assertThatThrownBy(() -> ours(() -> failing(library, () -> post(2))))
+                        .isInstanceOf(StatementRefused.class);
+            }
+            post(3);
+        });
         assertThat(committed()).containsExactly(1, 3);
     }
 
     @Test
     void aTransactionGoesOnAfterAFailedStatement() {
         Jdbi.create(database.dataSource())
-                .useTransaction(
-                        _ -> {
-                            addPet(1);
-                            assertThatThrownBy(() -> addPet(1))
-                                    .isInstanceOf(DuplicateKeyException.class);
-                            var twice = List.of(new Posting(2, 0), new Posting(2, 0));
-                            assertThatThrownBy(() -> PostingDao.of(database).insertAll(twice))
-                                    .isInstanceOf(ConstraintViolated.class);
-                            post(3);
-                        });
+                .useTransaction(_ -> {
+                    addPet(1);
+                    assertThatThrownBy(() -> addPet(1)).isInstanceOf(DuplicateKeyException.class);
+                    var twice = List.of(new Posting(2, 0), new Posting(2, 0));
+                    assertThatThrownBy(() -> PostingDao.of(database).insertAll(twice))
+                            .isInstanceOf(ConstraintViolated.class);
+                    post(3);
+                });
         assertThat(committed()).containsExactly(1, 3);
     }
 
@@ -148,34 +140,29 @@ abstract class SharedTransactionsContract extends Clinic {
         Runnable caught =
                 () ->
                         hibernate()
-                                .inTransaction(
-                                        session -> {
-                                            session.persist(new Pet(1));
-                                            assertThatThrownBy(session::flush)
-                                                    .isInstanceOf(PersistenceException.class);
-                                        });
-        assertThatThrownBy(
-                        () ->
-                                ours(
-                                        () -> {
-                                            post(2);
-                                            caught.run();
-                                        }))
+                                .inTransaction(session -> {
+                                    session.persist(new Pet(1));
+                                    assertThatThrownBy(session::flush)
+                                            .isInstanceOf(PersistenceException.class);
+                                });
+        assertThatThrownBy(() ->
+                        ours(() -> {
+                            post(2);
+                            caught.run();
+                        }))
                 .hasMessageMatching("(?is).*roll.*back.*");
         assertThat(committed()).containsExactly(1);
     }
 
     @Test
     void aSessionThatIsNotCommittedOrNotClosedIsReported() {
-        assertThatThrownBy(
-                        () ->
-                                ours(
-                                        () -> {
-                                            post(1);
-                                            try (var session = myBatis().openSession()) {
-                                                session.getMapper(PetMapper.class).add(2);
-                                            }
-                                        }))
+        assertThatThrownBy(() ->
+                        ours(() -> {
+                            post(1);
+                            try (var session = myBatis().openSession()) {
+                                session.getMapper(PetMapper.class).add(2);
+                            }
+                        }))
                 .hasMessageContaining("without a commit");
         assertThatThrownBy(
                         () -> ours(() -> myBatis().openSession().getMapper(PetMapper.class).add(2)))
@@ -197,12 +184,10 @@ abstract class SharedTransactionsContract extends Clinic {
                                             })
                                     .join(Duration.ofMinutes(1)))
                     .isTrue();
-            eventually(
-                    () -> {
-                        System.gc();
-                        return !log.with(database + ": a library's transaction was never ended")
-                                .isEmpty();
-                    });
+            eventually(() -> {
+                System.gc();
+                return !log.with(database + ": a library's transaction was never ended").isEmpty();
+            });
         }
         eventually(() -> borrowed() == 0);
         post(1);
@@ -247,26 +232,20 @@ abstract class SharedTransactionsContract extends Clinic {
 
     @Test
     void noMethodOfTheConnectionEndsTheSurroundingTransaction() {
-        assertThatThrownBy(
-                        () ->
-                                database.transaction(
-                                        () -> {
-                                            post(1);
-                                            try (var connection =
-                                                    database.dataSource().getConnection()) {
-                                                connection.setTransactionIsolation(
-                                                        Connection.TRANSACTION_READ_UNCOMMITTED);
-                                                connection.setAutoCommit(true);
-                                                connection.commit();
-                                                connection.getMetaData().getConnection().commit();
-                                                connection
-                                                        .createStatement()
-                                                        .getConnection()
-                                                        .close();
-                                            }
-                                            post(2);
-                                            jdbc.execute("commit");
-                                        }))
+        assertThatThrownBy(() ->
+                        database.transaction(() -> {
+                            post(1);
+                            try (var connection = database.dataSource().getConnection()) {
+                                connection.setTransactionIsolation(
+                                        Connection.TRANSACTION_READ_UNCOMMITTED);
+                                connection.setAutoCommit(true);
+                                connection.commit();
+                                connection.getMetaData().getConnection().commit();
+                                connection.createStatement().getConnection().close();
+                            }
+                            post(2);
+                            jdbc.execute("commit");
+                        }))
                 .hasStackTraceContaining("SQL must not begin or end");
         assertThat(committed()).isEmpty();
     }
@@ -324,16 +303,14 @@ abstract class SharedTransactionsContract extends Clinic {
     @Test
     void anInterruptInALibraryIsACancellation() {
         try {
-            assertThatThrownBy(
-                            () ->
-                                    ours(
-                                            () -> {
-                                                try (var session = myBatis().openSession()) {
-                                                    session.getMapper(PetMapper.class).add(1);
-                                                    Thread.currentThread().interrupt();
-                                                    session.getMapper(PetMapper.class).add(2);
-                                                }
-                                            }))
+            assertThatThrownBy(() ->
+                            ours(() -> {
+                                try (var session = myBatis().openSession()) {
+                                    session.getMapper(PetMapper.class).add(1);
+                                    Thread.currentThread().interrupt();
+                                    session.getMapper(PetMapper.class).add(2);
+                                }
+                            }))
                     .isInstanceOf(Cancelled.class);
         } finally {
             Thread.interrupted();

@@ -90,64 +90,53 @@ abstract class SpringPropagationContract extends Clinic {
 
     @Test
     void transactionsJoinThatOfAnInbox() {
-        withBothManagers(
-                () -> {
-                    assertThatThrownBy(() -> SpringInbox.of(database, manager))
-                            .hasMessageContaining("setValidateExistingTransaction");
-                    ((AbstractPlatformTransactionManager) manager)
-                            .setValidateExistingTransaction(true);
-                    try (var inbox = SpringInbox.of(database, manager)) {
-                        var key = UUID.randomUUID().toString();
-                        failing(
-                                work -> once(inbox, key, work),
-                                () -> {
-                                    spring(Propagation.REQUIRED).around(() -> write(1));
-                                    spring(Propagation.REQUIRES_NEW).around(() -> write(2));
-                                    Inbox.keep(() -> post(3));
-                                });
-                        for (int i = 0; i < 2; i++) {
-                            once(
-                                    inbox,
-                                    key,
-                                    () -> spring(Propagation.REQUIRED).around(() -> write(4)));
-                        }
-                        assertThat(committed()).containsExactly(2, 2, 3, 4, 4);
-                    }
-                });
+        withBothManagers(() -> {
+            assertThatThrownBy(() -> SpringInbox.of(database, manager))
+                    .hasMessageContaining("setValidateExistingTransaction");
+            ((AbstractPlatformTransactionManager) manager).setValidateExistingTransaction(true);
+            try (var inbox = SpringInbox.of(database, manager)) {
+                var key = UUID.randomUUID().toString();
+                failing(
+                        work -> once(inbox, key, work),
+                        () -> {
+                            spring(Propagation.REQUIRED).around(() -> write(1));
+                            spring(Propagation.REQUIRES_NEW).around(() -> write(2));
+                            Inbox.keep(() -> post(3));
+                        });
+                for (int i = 0; i < 2; i++) {
+                    once(inbox, key, () -> spring(Propagation.REQUIRED).around(() -> write(4)));
+                }
+                assertThat(committed()).containsExactly(2, 2, 3, 4, 4);
+            }
+        });
     }
 
     @Test
     void anInboxKeepsTheTermsOfSpringOrRefusesThem() {
-        withBothManagers(
-                () -> {
-                    ((AbstractPlatformTransactionManager) manager)
-                            .setValidateExistingTransaction(true);
-                    var strict = new TransactionTemplate(manager);
-                    strict.setIsolationLevel(TransactionTemplate.ISOLATION_SERIALIZABLE);
-                    var attempts = new AtomicInteger();
-                    Runnable method =
-                            () ->
-                                    strict.executeWithoutResult(
-                                            _ -> {
-                                                write(attempts.incrementAndGet());
-                                                if (attempts.get() == 1) {
-                                                    throw new CannotAcquireLockException(
-                                                            "planted",
-                                                            new SQLException("planted", "40001"));
-                                                }
-                                            });
-                    try (var inbox = SpringInbox.of(database, manager)) {
-                        inbox.with(
-                                "strict",
-                                Transaction.PLAIN
-                                        .isolated(Transaction.Isolation.SERIALIZABLE)
-                                        .attempts(2));
-                        assertThatThrownBy(() -> once(inbox, "" + UUID.randomUUID(), method))
-                                .hasMessageContaining("isolation level");
-                        once(inbox.forHandler("strict"), "" + UUID.randomUUID(), method);
-                    }
-                    assertThat(committed()).containsExactly(2, 2);
-                });
+        withBothManagers(() -> {
+            ((AbstractPlatformTransactionManager) manager).setValidateExistingTransaction(true);
+            var strict = new TransactionTemplate(manager);
+            strict.setIsolationLevel(TransactionTemplate.ISOLATION_SERIALIZABLE);
+            var attempts = new AtomicInteger();
+            Runnable method =
+                    () ->
+                            strict.executeWithoutResult(_ -> {
+                                write(attempts.incrementAndGet());
+                                if (attempts.get() == 1) {
+                                    throw new CannotAcquireLockException(
+                                            "planted", new SQLException("planted", "40001"));
+                                }
+                            });
+            try (var inbox = SpringInbox.of(database, manager)) {
+                inbox.with(
+                        "strict",
+                        Transaction.PLAIN.isolated(Transaction.Isolation.SERIALIZABLE).attempts(2));
+                assertThatThrownBy(() -> once(inbox, "" + UUID.randomUUID(), method))
+                        .hasMessageContaining("isolation level");
+                once(inbox.forHandler("strict"), "" + UUID.randomUUID(), method);
+            }
+            assertThat(committed()).containsExactly(2, 2);
+        });
     }
 
     private static void once(OnceStore inbox, String id, Runnable work) {
@@ -167,68 +156,61 @@ abstract class SpringPropagationContract extends Clinic {
 
     @Test
     void requiresNewIsIndependentInBothDirections() {
-        withBothManagers(
-                () -> {
-                    var independent = spring(Propagation.REQUIRES_NEW);
-                    failing(
-                            this::required,
-                            () -> {
-                                write(1);
-                                ours(
-                                        () ->
-                                                independent.around(
-                                                        () -> {
-                                                            write(2);
-                                                            database.afterCommit(() -> post(3));
-                                                        }));
-                                write(4);
-                            });
-                    required(
-                            () -> {
-                                write(5);
-                                failing(independent, () -> write(6));
-                                ours(() -> required(() -> write(7)));
-                            });
-                    assertThat(committed()).containsExactly(2, 2, 3, 5, 5, 7, 7);
-                });
+        withBothManagers(() -> {
+            var independent = spring(Propagation.REQUIRES_NEW);
+            failing(
+                    this::required,
+                    () -> {
+                        write(1);
+                        ours(() ->
+                                independent.around(() -> {
+                                    write(2);
+                                    database.afterCommit(() -> post(3));
+                                }));
+                        write(4);
+                    });
+            required(() -> {
+                write(5);
+                failing(independent, () -> write(6));
+                ours(() -> required(() -> write(7)));
+            });
+            assertThat(committed()).containsExactly(2, 2, 3, 5, 5, 7, 7);
+        });
     }
 
     @Test
     void notSupportedLeavesTheTransaction() {
-        withBothManagers(
-                () -> {
-                    failing(
-                            this::required,
-                            () -> {
-                                write(1);
-                                spring(Propagation.NOT_SUPPORTED)
-                                        .around(
-                                                () -> {
-                                                    post(2);
-                                                    addPet(3);
-                                                    ours(() -> post(4));
-                                                    required(() -> write(5));
-                                                    failing(this::required, () -> write(6));
-                                                });
-                                write(7);
-                            });
-                    assertThat(committed()).containsExactly(2, 3, 4, 5, 5);
-                });
+        withBothManagers(() -> {
+            failing(
+                    this::required,
+                    () -> {
+                        write(1);
+                        spring(Propagation.NOT_SUPPORTED)
+                                .around(() -> {
+                                    post(2);
+                                    addPet(3);
+                                    ours(() -> post(4));
+                                    required(() -> write(5));
+                                    failing(this::required, () -> write(6));
+                                });
+                        write(7);
+                    });
+            assertThat(committed()).containsExactly(2, 3, 4, 5, 5);
+        });
     }
 
     @Test
     void nestedUndoesItsRowsAndActions() {
         manager = new DataSourceTransactionManager(database.dataSource());
-        required(
-                () -> {
-                    write(1);
-                    failing(
-                            spring(Propagation.NESTED),
-                            () -> {
-                                write(2);
-                                database.afterCommit(() -> post(3));
-                            });
-                });
+        required(() -> {
+            write(1);
+            failing(
+                    spring(Propagation.NESTED),
+                    () -> {
+                        write(2);
+                        database.afterCommit(() -> post(3));
+                    });
+        });
         assertThat(committed()).containsExactly(1, 1);
     }
 
@@ -244,16 +226,14 @@ abstract class SpringPropagationContract extends Clinic {
                         assertThat(committed()).contains(3, 4, 5);
                     }
                 };
-        withBothManagers(
-                () -> {
-                    required(
-                            () -> {
-                                post(1);
-                                database.afterCommit(() -> addPet(2));
-                                TransactionSynchronizationManager.registerSynchronization(listener);
-                            });
-                    assertThat(committed()).containsExactly(1, 2, 3, 4, 5, 5);
-                });
+        withBothManagers(() -> {
+            required(() -> {
+                post(1);
+                database.afterCommit(() -> addPet(2));
+                TransactionSynchronizationManager.registerSynchronization(listener);
+            });
+            assertThat(committed()).containsExactly(1, 2, 3, 4, 5, 5);
+        });
     }
 
     @Test
@@ -264,16 +244,15 @@ abstract class SpringPropagationContract extends Clinic {
                     database.afterCommit(() -> required(() -> write(2)));
                     database.afterCommit(() -> failing(this::required, () -> write(3)));
                 };
-        withBothManagers(
-                () -> {
-                    failing(
-                            this::required,
-                            () -> {
-                                spring(Propagation.REQUIRES_NEW).around(work);
-                                write(4);
-                            });
-                    assertThat(committed()).containsExactly(1, 1, 2, 2);
-                });
+        withBothManagers(() -> {
+            failing(
+                    this::required,
+                    () -> {
+                        spring(Propagation.REQUIRES_NEW).around(work);
+                        write(4);
+                    });
+            assertThat(committed()).containsExactly(1, 1, 2, 2);
+        });
     }
 
     @Test
@@ -288,12 +267,9 @@ abstract class SpringPropagationContract extends Clinic {
                 };
         try (var log = new LogLines(Database.class);
                 var session = hibernate().createEntityManager()) {
-            withBothManagers(
-                    () ->
-                            required(
-                                    () ->
-                                            TransactionSynchronizationManager
-                                                    .registerSynchronization(listener)));
+            withBothManagers(() ->
+                    required(() ->
+                            TransactionSynchronizationManager.registerSynchronization(listener)));
             assertThat(log.with("open-in-view")).isEmpty();
             TransactionSynchronizationManager.bindResource(
                     hibernate(), new EntityManagerHolder(session));
@@ -309,51 +285,34 @@ abstract class SpringPropagationContract extends Clinic {
 
     @Test
     void isolationAndReadOnlyApplyToDaos() {
-        withBothManagers(
-                () -> {
-                    var template = new TransactionTemplate(manager);
-                    template.setReadOnly(true);
-                    template.setIsolationLevel(Connection.TRANSACTION_SERIALIZABLE);
-                    template.executeWithoutResult(
-                            _ ->
-                                    ours(
-                                            () -> {
-                                                int level =
-                                                        database.jdbc(
-                                                                Connection
-                                                                        ::getTransactionIsolation);
-                                                assertThat(level)
-                                                        .isEqualTo(
-                                                                Connection
-                                                                        .TRANSACTION_SERIALIZABLE);
-                                                if (dialect != Dialect.H2) {
-                                                    assertThatThrownBy(() -> post(1))
-                                                            .isInstanceOf(StatementRefused.class);
-                                                }
-                                            }));
-                    post(2);
-                    assertThat(committed()).containsExactly(2);
-                });
+        withBothManagers(() -> {
+            var template = new TransactionTemplate(manager);
+            template.setReadOnly(true);
+            template.setIsolationLevel(Connection.TRANSACTION_SERIALIZABLE);
+            template.executeWithoutResult(_ ->
+                    ours(() -> {
+                        int level = database.jdbc(Connection::getTransactionIsolation);
+                        assertThat(level).isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
+                        if (dialect != Dialect.H2) {
+                            assertThatThrownBy(() -> post(1)).isInstanceOf(StatementRefused.class);
+                        }
+                    }));
+            post(2);
+            assertThat(committed()).containsExactly(2);
+        });
     }
 
     @Test
     void whatCannotBeAtomicIsRefused() {
-        withBothManagers(
-                () -> {
-                    for (var propagation :
-                            List.of(Propagation.REQUIRED, Propagation.REQUIRES_NEW)) {
-                        assertThatThrownBy(
-                                        () ->
-                                                ours(
-                                                        () ->
-                                                                spring(propagation)
-                                                                        .around(() -> write(1))))
-                                .hasStackTraceContaining("begin the outer one with @Transactional");
-                    }
-                    assertThatThrownBy(() -> required(() -> failing(this::ours, () -> write(2))))
-                            .hasStackTraceContaining("cannot undo a part");
-                    assertThat(committed()).isEmpty();
-                });
+        withBothManagers(() -> {
+            for (var propagation : List.of(Propagation.REQUIRED, Propagation.REQUIRES_NEW)) {
+                assertThatThrownBy(() -> ours(() -> spring(propagation).around(() -> write(1))))
+                        .hasStackTraceContaining("begin the outer one with @Transactional");
+            }
+            assertThatThrownBy(() -> required(() -> failing(this::ours, () -> write(2))))
+                    .hasStackTraceContaining("cannot undo a part");
+            assertThat(committed()).isEmpty();
+        });
         manager =
                 new DataSourceTransactionManager(
                         new LazyConnectionDataSourceProxy(database.dataSource()));
@@ -363,17 +322,16 @@ abstract class SpringPropagationContract extends Clinic {
 
     @Test
     void aRolledBackTestUndoesSpringsCommits() {
-        withBothManagers(
-                () -> {
-                    var extension = RolledBack.of(database);
-                    extension.beforeEach(null);
-                    required(() -> write(1));
-                    failing(this::required, () -> write(2));
-                    assertThat(jdbc.queryForList("select id from posting", Integer.class))
-                            .containsExactly(1);
-                    extension.afterEach(null);
-                    assertThat(committed()).isEmpty();
-                });
+        withBothManagers(() -> {
+            var extension = RolledBack.of(database);
+            extension.beforeEach(null);
+            required(() -> write(1));
+            failing(this::required, () -> write(2));
+            assertThat(jdbc.queryForList("select id from posting", Integer.class))
+                    .containsExactly(1);
+            extension.afterEach(null);
+            assertThat(committed()).isEmpty();
+        });
     }
 
     @Test

@@ -45,12 +45,11 @@ abstract class TakeOverContract extends Clinic {
                     post(1);
                     addPet(2);
                 });
-        ours(
-                () -> {
-                    addPet(3);
-                    assertThatThrownBy(() -> addPet(3)).isInstanceOf(DuplicateKeyException.class);
-                    post(4);
-                });
+        ours(() -> {
+            addPet(3);
+            assertThatThrownBy(() -> addPet(3)).isInstanceOf(DuplicateKeyException.class);
+            post(4);
+        });
         assertThat(committed()).containsExactly(3, 4);
     }
 

@@ -40,11 +40,9 @@ class ClaimingAheadTest {
                     }
                 },
                 SubscriptionOptions.queue("billing").concurrency(1));
-        program.database.transaction(
-                () ->
-                        IntStream.range(0, EVENTS)
-                                .forEach(
-                                        i -> program.outbox.publish("orders", Message.of("" + i))));
+        program.database.transaction(() ->
+                IntStream.range(0, EVENTS)
+                        .forEach(i -> program.outbox.publish("orders", Message.of("" + i))));
 
         eventually(() -> begun.size() == EVENTS / 2 && program.count(CLAIMED) == 1);
         assertThat(program.queue("billing").backlog()).isEqualTo(EVENTS / 2 + 1);

@@ -179,14 +179,12 @@ final class CountingNode implements AutoCloseable {
             var request = folder.resolve("lock");
             if (Files.exists(request)) {
                 var sql = new OutboxSql(database);
-                sql.transaction(
-                        () -> {
-                            sql.query(
-                                    "select [id] from [doudou_outbox_queue] for update", _ -> true);
-                            System.out.println("locked " + number);
-                            eventually(Duration.ofMinutes(10), () -> !Files.exists(request));
-                            return true;
-                        });
+                sql.transaction(() -> {
+                    sql.query("select [id] from [doudou_outbox_queue] for update", _ -> true);
+                    System.out.println("locked " + number);
+                    eventually(Duration.ofMinutes(10), () -> !Files.exists(request));
+                    return true;
+                });
             }
         }
     }

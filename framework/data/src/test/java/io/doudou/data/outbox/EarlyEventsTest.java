@@ -54,12 +54,11 @@ class EarlyEventsTest {
         try (var outbox = Outbox.of(database, broker)) {
             publish("alone");
             database.transaction(Transaction.PLAIN.readOnly(), () -> publish("reading"));
-            database.transaction(
-                    () -> {
-                        outbox.publish("orders", Message.of("stored"));
-                        database.afterCommit(() -> publish("after"));
-                        database.unchecked(() -> publish("meant"));
-                    });
+            database.transaction(() -> {
+                outbox.publish("orders", Message.of("stored"));
+                database.afterCommit(() -> publish("after"));
+                database.unchecked(() -> publish("meant"));
+            });
             eventually(() -> received.size() >= 5);
         }
         assertThat(received)

@@ -71,12 +71,11 @@ class KilledProgramTest {
             var outbox = Outbox.of(database, broker);
             database.transaction(() -> outbox.publish("orders", Message.of("committed")));
             broker.awaitBlocked();
-            database.transaction(
-                    () -> {
-                        outbox.publish("orders", Message.of("undone"));
-                        System.out.println("committed, delivering, and in the next transaction");
-                        Bounded.await(new CountDownLatch(1));
-                    });
+            database.transaction(() -> {
+                outbox.publish("orders", Message.of("undone"));
+                System.out.println("committed, delivering, and in the next transaction");
+                Bounded.await(new CountDownLatch(1));
+            });
         }
     }
 }

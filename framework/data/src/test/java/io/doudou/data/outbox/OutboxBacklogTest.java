@@ -209,10 +209,8 @@ class OutboxBacklogTest {
                                                         .mapToLong(each -> each.json().length)
                                                         .sum())
                                         .isLessThan(5L << 20);
-                                events.forEach(
-                                        each ->
-                                                assertThat(each.message().bodyBytes())
-                                                        .isEqualTo(500_000));
+                                events.forEach(each ->
+                                        assertThat(each.message().bodyBytes()).isEqualTo(500_000));
                                 events.forEach(each -> ids.add(each.id()));
                                 return events.stream().map(Attempt::delivered).toList();
                             });

@@ -80,12 +80,11 @@ abstract class OutboxContract {
                     throw new IllegalStateException("changed my mind");
                 };
         assertThatIllegalStateException().isThrownBy(() -> database.transaction(failing));
-        database.transaction(
-                () -> {
-                    publish("one");
-                    publish("two");
-                    assertThat(received).isEmpty();
-                });
+        database.transaction(() -> {
+            publish("one");
+            publish("two");
+            assertThat(received).isEmpty();
+        });
         publish("alone");
         assertThat(List.of(next(), next(), next())).containsExactly("one", "two", "alone");
         awaitWaiting(0);
@@ -138,12 +137,11 @@ abstract class OutboxContract {
     @Test
     void aFailingEventBlocksOnlyItsKeyAndIsReported() throws Exception {
         broker.refuse("bad");
-        database.transaction(
-                () -> {
-                    publish("7", "bad");
-                    publish("7", "behind it");
-                    publish("8", "good");
-                });
+        database.transaction(() -> {
+            publish("7", "bad");
+            publish("7", "behind it");
+            publish("8", "good");
+        });
         assertThat(next()).isEqualTo("good");
         awaitWaiting(2);
         assertThat(metric("doudou_outbox_failing")).isEqualTo(1);
@@ -162,12 +160,11 @@ abstract class OutboxContract {
     @Test
     void aSlowEventBlocksOnlyItsKeyAndIsDeliveredOnce() throws Exception {
         broker.block("slow");
-        database.transaction(
-                () -> {
-                    publish("7", "slow");
-                    publish("7", "behind it");
-                    publish("8", "good");
-                });
+        database.transaction(() -> {
+            publish("7", "slow");
+            publish("7", "behind it");
+            publish("8", "good");
+        });
         assertThat(next()).isEqualTo("good");
         publish("8", "later");
         assertThat(next()).isEqualTo("later");
@@ -180,11 +177,10 @@ abstract class OutboxContract {
     @Test
     void aRefusedEventWithoutAKeyHoldsUpNoOther() throws Exception {
         broker.refuse("bad");
-        database.transaction(
-                () -> {
-                    publish("bad");
-                    publish("good");
-                });
+        database.transaction(() -> {
+            publish("bad");
+            publish("good");
+        });
         assertThat(next()).isEqualTo("good");
     }
 
@@ -219,9 +215,8 @@ abstract class OutboxContract {
 
     /** The metrics lag, because they come from the dispatcher's last query of the table. */
     private void awaitWaiting(int events) {
-        eventually(
-                () ->
-                        metric("doudou_outbox_waiting") == events
-                                && metric("doudou_outbox_failing") == (events == 0 ? 0 : 1));
+        eventually(() ->
+                metric("doudou_outbox_waiting") == events
+                        && metric("doudou_outbox_failing") == (events == 0 ? 0 : 1));
     }
 }

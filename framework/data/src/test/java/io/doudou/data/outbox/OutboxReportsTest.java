@@ -145,16 +145,12 @@ class OutboxReportsTest {
             var got = Messaging.received(program.broker, "orders", BILLING);
             program.publish("a1");
             eventually(() -> got.size() == 1);
-            program.database.transaction(
-                    () -> {
-                        program.database.jooq().execute("update doudou_outbox_queue set used = 1");
-                        program.skipUntil(
-                                Duration.ofMinutes(1),
-                                () ->
-                                        program.health()
-                                                .contains(
-                                                        "the queue billing of orders has waited"));
-                    });
+            program.database.transaction(() -> {
+                program.database.jooq().execute("update doudou_outbox_queue set used = 1");
+                program.skipUntil(
+                        Duration.ofMinutes(1),
+                        () -> program.health().contains("the queue billing of orders has waited"));
+            });
             eventually(() -> program.health().isEmpty());
         }
     }

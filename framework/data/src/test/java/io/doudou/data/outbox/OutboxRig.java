@@ -57,15 +57,14 @@ final class OutboxRig implements AutoCloseable {
 
     /** Skips time in steps until the condition holds. */
     void skipUntil(Duration step, BooleanSupplier condition) {
-        eventually(
-                () -> {
-                    if (condition.getAsBoolean()) {
-                        return true;
-                    }
-                    clock.skip(step);
-                    outbox.queues().forEach(each -> ((OutboxQueue) each).worker().wake());
-                    return false;
-                });
+        eventually(() -> {
+            if (condition.getAsBoolean()) {
+                return true;
+            }
+            clock.skip(step);
+            outbox.queues().forEach(each -> ((OutboxQueue) each).worker().wake());
+            return false;
+        });
     }
 
     /** The events that no queue has, each group as its name, topic and number. */

@@ -171,10 +171,8 @@ class QueueTroubleTest {
         eventually(() -> program.metric("waiting") == 0);
         program.publish("a2");
         var billing = program.queue("billing");
-        eventually(
-                () ->
-                        program.count("doudou_outbox_delivery") == 2
-                                && program.metric("waiting") == 2);
+        eventually(() ->
+                program.count("doudou_outbox_delivery") == 2 && program.metric("waiting") == 2);
         program.clock.skip(Duration.ofDays(13));
         program.skipUntil(STEP, () -> program.queue("").status().failure().isPresent());
         assertThat(program.queue("").backlog()).isOne();

@@ -68,31 +68,27 @@ class QuickWayTest {
                 var other = Outbox.of(pool, broker)) {
             Bounded.all(
                     Stream.of("a", "b", "c")
-                            .map(
-                                    key ->
-                                            (Callable<Boolean>)
-                                                    () -> {
-                                                        for (int i = 0; i < 100; i++) {
-                                                            // Some are too large for the quick way.
-                                                            var text =
-                                                                    key
-                                                                            + i
-                                                                            + (i % 25 == 9
-                                                                                    ? " "
-                                                                                            .repeat(
-                                                                                                    20_000)
-                                                                                    : "");
-                                                            (i % 3 == 0 ? other : outbox)
-                                                                    .publish(
-                                                                            TOPIC,
-                                                                            Message.of(text)
-                                                                                    .with(
-                                                                                            Message
-                                                                                                    .KEY,
-                                                                                            key));
-                                                        }
-                                                        return true;
-                                                    })
+                            .map(key ->
+                                    (Callable<Boolean>)
+                                            () -> {
+                                                for (int i = 0; i < 100; i++) {
+                                                    // Some are too large for the quick way.
+                                                    var text =
+                                                            key
+                                                                    + i
+                                                                    + (i % 25 == 9
+                                                                            ? " ".repeat(20_000)
+                                                                            : "");
+                                                    (i % 3 == 0 ? other : outbox)
+                                                            .publish(
+                                                                    TOPIC,
+                                                                    Message.of(text)
+                                                                            .with(
+                                                                                    Message.KEY,
+                                                                                    key));
+                                                }
+                                                return true;
+                                            })
                             .toList());
             eventually(() -> handled.size() >= 300);
         }
@@ -114,13 +110,12 @@ class QuickWayTest {
         eventually(() -> handled.size() == 1);
         database.jooq().execute("alter table doudou_outbox add check (topic <> 'refused')");
 
-        database.transaction(
-                () -> {
-                    outbox.publish(TOPIC, Message.of("before"));
-                    assertThatThrownBy(() -> outbox.publish("refused", Message.of("")))
-                            .isInstanceOf(ConstraintViolated.class);
-                    outbox.publish(TOPIC, Message.of("after"));
-                });
+        database.transaction(() -> {
+            outbox.publish(TOPIC, Message.of("before"));
+            assertThatThrownBy(() -> outbox.publish("refused", Message.of("")))
+                    .isInstanceOf(ConstraintViolated.class);
+            outbox.publish(TOPIC, Message.of("after"));
+        });
 
         eventually(() -> handled.equals(List.of("first", "before", "after")));
     }

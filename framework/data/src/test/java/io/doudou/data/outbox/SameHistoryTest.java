@@ -122,10 +122,8 @@ class SameHistoryTest {
                 for (int begin = 0; begin < TRANSACTIONS; begin += part) {
                     try (var doomed = new Node()) {
                         IntStream.range(begin, begin + part)
-                                .forEach(
-                                        i ->
-                                                (i % 4 == 0 ? steady : doomed)
-                                                        .publish(history.get(i)));
+                                .forEach(i ->
+                                        (i % 4 == 0 ? steady : doomed).publish(history.get(i)));
                     }
                 }
                 steady.deliverAll();

@@ -211,10 +211,9 @@ class SharedOutboxTest {
                 BILLING);
         try (var upgraded = Outbox.of(database, cluster)) {
             upgraded.publish("orders", keyed("a1"));
-            eventually(
-                    () ->
-                            upgraded.queues().stream()
-                                    .anyMatch(each -> each.status().failedAttempts() > 0));
+            eventually(() ->
+                    upgraded.queues().stream()
+                            .anyMatch(each -> each.status().failedAttempts() > 0));
             try (var old = release.open(database, cluster)) {
                 old.publish("orders", keyed("a2"));
                 old.publish("orders", keyed("b1"));

@@ -200,13 +200,11 @@ abstract class StoredQueuesContract {
     void aScheduledEventIsPartOfItsTransactionAndWaitsForItsTimeAcrossARestart() {
         var tomorrow = program.outbox.after(Duration.ofDays(1));
         assertThatIllegalStateException()
-                .isThrownBy(
-                        () ->
-                                program.database.transaction(
-                                        () -> {
-                                            tomorrow.publish("orders", Message.of("undone"));
-                                            throw new IllegalStateException("changed my mind");
-                                        }));
+                .isThrownBy(() ->
+                        program.database.transaction(() -> {
+                            tomorrow.publish("orders", Message.of("undone"));
+                            throw new IllegalStateException("changed my mind");
+                        }));
         tomorrow.publish("orders", Message.of("a tomorrow").with(Message.KEY, "a"));
         program.close();
 

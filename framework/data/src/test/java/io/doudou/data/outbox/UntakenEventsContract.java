@@ -86,13 +86,9 @@ abstract class UntakenEventsContract {
         program.clock.skip(Duration.ofDays(30));
         awaitRound("first");
         assertThat(program.count("doudou_outbox where topic = 'old'")).isOne();
-        eventually(
-                () ->
-                        program.unqueued()
-                                .equals(
-                                        List.of(
-                                                "outbox:later old 1",
-                                                "outbox:unsubscribed old 1")));
+        eventually(() ->
+                program.unqueued()
+                        .equals(List.of("outbox:later old 1", "outbox:unsubscribed old 1")));
         assertThat(program.metric("scheduled")).isOne();
 
         program.clock.skip(Duration.ofDays(1));

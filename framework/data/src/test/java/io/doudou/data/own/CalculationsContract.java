@@ -196,12 +196,11 @@ abstract class CalculationsContract {
     void aFactorThatWouldChangeIsRefusedAndTheAdviceWorks() {
         assertThatThrownBy(() -> QUOTE.CENTS.mul(0.9)).hasMessageContaining("coerce");
         assertThatThrownBy(() -> QUOTE.EURO.mul(1.035)).hasMessageContaining("coerce");
-        assertThatThrownBy(
-                        () ->
-                                quotes.updating()
-                                        .set(QUOTE.PRICE, QUOTE.PRICE.mul(new BigDecimal("0.9")))
-                                        .where(QUOTE.ID.eq(1L))
-                                        .execute())
+        assertThatThrownBy(() ->
+                        quotes.updating()
+                                .set(QUOTE.PRICE, QUOTE.PRICE.mul(new BigDecimal("0.9")))
+                                .where(QUOTE.ID.eq(1L))
+                                .execute())
                 .hasMessageContaining("coerce");
         assertThatThrownBy(() -> quotes.count(QUOTE.PRICE.gt(QUOTE.AMOUNT)))
                 .hasMessageContaining("coerce");
@@ -290,10 +289,8 @@ abstract class CalculationsContract {
                         () -> jooq.selectFrom(RATING).orderBy(RATING.POINTS).fetch());
 
         assertThat(sorted)
-                .allSatisfy(
-                        it ->
-                                assertThatThrownBy(it::run)
-                                        .hasMessageContaining("changes the order"));
+                .allSatisfy(it ->
+                        assertThatThrownBy(it::run).hasMessageContaining("changes the order"));
         assertThat(ratings.count(RATING.POINTS.eq(9).and(RATING.AUTHOR.in("ab")))).isOne();
         assertThat(ratings.select(allRows(), RATING.POINTS.coerce(String.class))).hasSize(2);
         var authors = jooq.select(RATING.AUTHOR).from(RATING).groupBy(RATING.AUTHOR);
@@ -395,10 +392,8 @@ abstract class CalculationsContract {
                             jooq.update(QUOTE).set(QUOTE.AMOUNT, QUOTE.PRICE).where(allRows()));
 
             assertThat(wrong)
-                    .allSatisfy(
-                            it ->
-                                    assertThatThrownBy(it::execute)
-                                            .isInstanceOf(StatementRefused.class));
+                    .allSatisfy(it ->
+                            assertThatThrownBy(it::execute).isInstanceOf(StatementRefused.class));
             assertThat(
                             jooq.select(
                                             sum.coerce(QUOTE.PRICE),

@@ -213,11 +213,10 @@ abstract class ComputedValuesContract {
     @Test
     void aDiscountAndASubtractionBehindALockNeedNoFilter() {
         set(OFFER.PRICE, OFFER.PRICE.minus(OFFER.PRICE.mul(new BigDecimal("0.15")))).execute();
-        database.transaction(
-                () -> {
-                    assertThat(offers.lock(1L)).isPresent();
-                    set(OFFER.SPARE, OFFER.SPARE.minus(3)).execute();
-                });
+        database.transaction(() -> {
+            assertThat(offers.lock(1L)).isPresent();
+            set(OFFER.SPARE, OFFER.SPARE.minus(3)).execute();
+        });
 
         assertThat(offers.get(1L).map(Offer::price)).contains(new BigDecimal("8.50"));
         assertThat(offers.get(1L).map(Offer::spare)).contains(0L);
@@ -340,10 +339,8 @@ abstract class ComputedValuesContract {
     @Test
     void insertsAndUpsertsAreCheckedToo() {
         assertBroken(insert(2, val(1).minus(1)), "more than 0");
-        database.unchecked(
-                () ->
-                        assertBroken(
-                                insert(2, val(1).minus(1)).onDuplicateKeyIgnore(), "more than 0"));
+        database.unchecked(() ->
+                assertBroken(insert(2, val(1).minus(1)).onDuplicateKeyIgnore(), "more than 0"));
         // jOOQ's upsert needs MySQL 8.0.19.
         if (dialect != Dialect.MYSQL) {
             assertBroken(

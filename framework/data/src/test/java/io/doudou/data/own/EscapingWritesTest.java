@@ -57,11 +57,9 @@ class EscapingWritesTest {
 
         assertThat(problems)
                 .hasSize(7)
-                .allMatch(
-                        it ->
-                                it.matches(
-                                        "ERROR Desk.java:\\d+ this task writes on another"
-                                                + " thread.*"));
+                .allMatch(it ->
+                        it.matches(
+                                "ERROR Desk.java:\\d+ this task writes on another" + " thread.*"));
     }
 
     @Test

@@ -189,10 +189,9 @@ abstract class EverydayColumnsContract {
                         .toList();
 
         var plan =
-                database.jdbc(
-                        it ->
-                                new Planner(Catalog.of(it), new Planner.Terms(true, Map.of()))
-                                        .plan(RecordDescription.parseAll(records)));
+                database.jdbc(it ->
+                        new Planner(Catalog.of(it), new Planner.Terms(true, Map.of()))
+                                .plan(RecordDescription.parseAll(records)));
 
         assertThat(plan.changes()).isEmpty();
     }
@@ -342,17 +341,11 @@ abstract class EverydayColumnsContract {
                 .containsExactly("3");
         assertThat(jooq.select(SHIRT.SIZE.coerce(String.class)).from(SHIRT).fetchSingle().value1())
                 .isEqualTo("sm");
-        assertThatThrownBy(
-                        () ->
-                                jooq.select(SHIRT.COUNT.mul(SHIRT.PRICE).as("worth"))
-                                        .from(SHIRT)
-                                        .fetch())
+        assertThatThrownBy(() ->
+                        jooq.select(SHIRT.COUNT.mul(SHIRT.PRICE).as("worth")).from(SHIRT).fetch())
                 .hasMessageContaining("fraction");
-        assertThatThrownBy(
-                        () ->
-                                shirts.updating()
-                                        .set(SHIRT.COUNT, SHIRT.COUNT.mul(SHIRT.PRICE))
-                                        .execute())
+        assertThatThrownBy(() ->
+                        shirts.updating().set(SHIRT.COUNT, SHIRT.COUNT.mul(SHIRT.PRICE)).execute())
                 .hasMessageContaining("fraction");
         assertThat(shirts.count(SHIRT.TAGS.contains(List.of("red")))).isOne();
     }

@@ -122,17 +122,15 @@ record Sources(List<String> problems, ClassLoader loader) {
         }
         return diagnostics.getDiagnostics().stream()
                 .filter(it -> it.getKind() != Diagnostic.Kind.NOTE)
-                .map(
-                        it ->
-                                "%s %s:%s %s"
-                                        .formatted(
-                                                it.getKind(),
-                                                it.getSource() == null
-                                                        ? ""
-                                                        : Path.of(it.getSource().getName())
-                                                                .getFileName(),
-                                                it.getLineNumber(),
-                                                it.getMessage(Locale.ENGLISH)))
+                .map(it ->
+                        "%s %s:%s %s"
+                                .formatted(
+                                        it.getKind(),
+                                        it.getSource() == null
+                                                ? ""
+                                                : Path.of(it.getSource().getName()).getFileName(),
+                                        it.getLineNumber(),
+                                        it.getMessage(Locale.ENGLISH)))
                 .toList();
     }
 

@@ -341,13 +341,12 @@ class TenantUpgradeTest {
                     .hasMessageContaining(
                             "invoice.customer_id refers to another tenant at id 2, 3");
             assertThat(
-                            Tenant.ALL.call(
-                                    () ->
-                                            old.jooq()
-                                                    .execute(
-                                                            "update invoice set customer_id = 2"
-                                                                    + " where org = 'bolt' and"
-                                                                    + " customer_id = 1")))
+                            Tenant.ALL.call(() ->
+                                    old.jooq()
+                                            .execute(
+                                                    "update invoice set customer_id = 2"
+                                                            + " where org = 'bolt' and"
+                                                            + " customer_id = 1")))
                     .isEqualTo(2);
             flyway.repair();
             int written = writeDuring(flyway, old, writesMax);

@@ -129,13 +129,12 @@ abstract class UpdateRulesContract {
                                                                 .where(FIRST)))
                                         .execute(),
                         units ->
-                                jooq.transaction(
-                                        it ->
-                                                it.dsl()
-                                                        .update(STOCK)
-                                                        .set(STOCK.UNITS, units)
-                                                        .where(FIRST)
-                                                        .execute()),
+                                jooq.transaction(it ->
+                                        it.dsl()
+                                                .update(STOCK)
+                                                .set(STOCK.UNITS, units)
+                                                .where(FIRST)
+                                                .execute()),
                         units ->
                                 jooq.insertInto(STOCK)
                                         .set(jooq.fetchSingle(STOCK, FIRST).intoMap())
@@ -214,12 +213,8 @@ abstract class UpdateRulesContract {
                         STOCK.UNITS.plus(-2),
                         STOCK.UNITS.plus(1).minus(2),
                         STOCK.UNITS.minus(STOCK.VERSION))) {
-            assertThatThrownBy(
-                            () ->
-                                    jooq.update(STOCK)
-                                            .set(STOCK.UNITS, lowered)
-                                            .where(FIRST)
-                                            .execute())
+            assertThatThrownBy(() ->
+                            jooq.update(STOCK).set(STOCK.UNITS, lowered).where(FIRST).execute())
                     .isInstanceOf(StatementRefused.class)
                     .hasMessageContaining("UNITS.ge(amount)");
         }
@@ -378,10 +373,8 @@ abstract class UpdateRulesContract {
                         () -> database.jdbc(it -> DSL.using(it, jooq.dialect()).execute(update)));
 
         assertThat(writes)
-                .allSatisfy(
-                        it ->
-                                assertThatThrownBy(it::run)
-                                        .hasStackTraceContaining("use database.jooq()"));
+                .allSatisfy(it ->
+                        assertThatThrownBy(it::run).hasStackTraceContaining("use database.jooq()"));
         assertThat(own.fetchCount(STOCK, STOCK.UNITS.eq(1))).isOne();
         assertThat(database.unchecked(() -> update.execute())).isOne();
         assertThat(DSL.using(jooq.configuration()).execute(update)).isOne();
@@ -408,10 +401,9 @@ abstract class UpdateRulesContract {
     @Test
     void constraintsHoldForBoundValues() {
         assertThat(updates())
-                .allSatisfy(
-                        update ->
-                                assertThatThrownBy(() -> update.accept(-5))
-                                        .isInstanceOf(ValueRefused.class));
+                .allSatisfy(update ->
+                        assertThatThrownBy(() -> update.accept(-5))
+                                .isInstanceOf(ValueRefused.class));
         assertThat(stocks.get(1L)).contains(first);
         assertThat(
                         stocks.updating()
@@ -433,16 +425,15 @@ abstract class UpdateRulesContract {
                                 .values(row.apply(id))
                                 .execute(),
                 id ->
-                        database.unchecked(
-                                () ->
-                                        jooq.insertInto(STOCK)
-                                                .set(STOCK.ID, (long) id)
-                                                .set(STOCK.UNITS, id)
-                                                .set(STOCK.TAGS, first.tags())
-                                                .set(STOCK.SIZES, first.sizes())
-                                                .set(STOCK.VERSION, 0)
-                                                .onDuplicateKeyIgnore()
-                                                .execute()),
+                        database.unchecked(() ->
+                                jooq.insertInto(STOCK)
+                                        .set(STOCK.ID, (long) id)
+                                        .set(STOCK.UNITS, id)
+                                        .set(STOCK.TAGS, first.tags())
+                                        .set(STOCK.SIZES, first.sizes())
+                                        .set(STOCK.VERSION, 0)
+                                        .onDuplicateKeyIgnore()
+                                        .execute()),
                 id ->
                         jooq.batch(jooq.insertInto(STOCK, columns).values(row.apply(0)))
                                 .bind(row.apply(id).toArray())
@@ -486,26 +477,21 @@ abstract class UpdateRulesContract {
 
     @Test
     void statementsThatCannotFillThemAreRefused() {
-        assertThatThrownBy(
-                        () ->
-                                jooq.mergeInto(STOCK)
-                                        .using(DSL.selectOne())
-                                        .on(FIRST)
-                                        .whenMatchedThenUpdate()
-                                        .set(STOCK.UNITS, 2)
-                                        .execute())
+        assertThatThrownBy(() ->
+                        jooq.mergeInto(STOCK)
+                                .using(DSL.selectOne())
+                                .on(FIRST)
+                                .whenMatchedThenUpdate()
+                                .set(STOCK.UNITS, 2)
+                                .execute())
                 .hasMessageContaining("skip its version");
-        database.transaction(
-                () -> {
-                    try (var kept =
-                            jooq.update(STOCK)
-                                    .set(STOCK.UNITS, 2)
-                                    .where(FIRST)
-                                    .keepStatement(true)) {
-                        kept.execute();
-                        assertThatThrownBy(kept::execute).hasMessageContaining("keepStatement");
-                    }
-                });
+        database.transaction(() -> {
+            try (var kept =
+                    jooq.update(STOCK).set(STOCK.UNITS, 2).where(FIRST).keepStatement(true)) {
+                kept.execute();
+                assertThatThrownBy(kept::execute).hasMessageContaining("keepStatement");
+            }
+        });
     }
 
     @Test

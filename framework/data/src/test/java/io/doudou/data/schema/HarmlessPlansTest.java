@@ -218,10 +218,8 @@ class HarmlessPlansTest {
                                 "`indexes`: [{`unique`: true, `columns`: [`email`]}]",
                                 ID,
                                 "`email`, `kind`: `STRING`, `length`: 100"));
-                assertThatThrownBy(
-                                () ->
-                                        schema.execute(
-                                                "insert into member values (2, 'ann@example.org')"))
+                assertThatThrownBy(() ->
+                                schema.execute("insert into member values (2, 'ann@example.org')"))
                         .hasMessageContaining("duplicate key");
             }
         }

@@ -166,12 +166,11 @@ class ProposalTest {
             assertThat(propose(schema, acc).steps())
                     .hasSize(4)
                     .allMatch(step -> step.online() && step.warning().isEmpty())
-                    .allMatch(
-                            step ->
-                                    step.change()
-                                            .sql()
-                                            .getFirst()
-                                            .matches(".*( concurrently .*| not valid)"));
+                    .allMatch(step ->
+                            step.change()
+                                    .sql()
+                                    .getFirst()
+                                    .matches(".*( concurrently .*| not valid)"));
 
             assertThatThrownBy(() -> apply(schema, acc)).hasMessageContaining("violated");
             assertThat(schema.texts("select conname from pg_constraint where not convalidated"))
@@ -311,13 +310,12 @@ class ProposalTest {
     private static FutureTask<Step> startUntil(String event, Step step, TestSchema schema)
             throws SQLException {
         var task =
-                new FutureTask<>(
-                        () -> {
-                            try (var connection = DriverManager.getConnection(schema.url)) {
-                                step.apply(connection, _ -> {});
-                                return step;
-                            }
-                        });
+                new FutureTask<>(() -> {
+                    try (var connection = DriverManager.getConnection(schema.url)) {
+                        step.apply(connection, _ -> {});
+                        return step;
+                    }
+                });
         Thread.startVirtualThread(task);
         var waits = "select wait_event from pg_stat_activity where datname = current_database()";
         eventually(() -> schema.texts(waits).contains(event));

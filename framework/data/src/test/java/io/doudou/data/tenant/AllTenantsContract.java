@@ -70,12 +70,11 @@ abstract class AllTenantsContract {
         bills = BillDao.of(database);
         TariffDao.of(database).insert(new Tariff(1, "flat"));
         for (var tenant : List.of(ACME, OTHER)) {
-            tenant.run(
-                    () -> {
-                        long client = clients.insert(new Client(0, "", "a@b.c", 1, null)).id();
-                        meters.insert(new Meter("m1", "", 3));
-                        bills.insert(new Bill(0, "", client, "m1", 1, 10));
-                    });
+            tenant.run(() -> {
+                long client = clients.insert(new Client(0, "", "a@b.c", 1, null)).id();
+                meters.insert(new Meter("m1", "", 3));
+                bills.insert(new Bill(0, "", client, "m1", 1, 10));
+            });
         }
     }
 
@@ -103,23 +102,22 @@ abstract class AllTenantsContract {
     @Test
     void theTenantTakesNoIndexOfABindValue() {
         var jooq = database.jooq();
-        ACME.run(
-                () -> {
-                    meters.insert(new Meter("m2", "", 3));
-                    var joined =
-                            jooq.select(METER.CODE)
-                                    .from(METER)
-                                    .leftJoin(BILL)
-                                    .on(BILL.METER.eq(METER.CODE))
-                                    .where(METER.CODE.eq("m1"));
-                    var nested =
-                            jooq.deleteFrom(METER)
-                                    .where(DSL.exists(DSL.selectFrom(BILL)), METER.CODE.eq("m3"));
+        ACME.run(() -> {
+            meters.insert(new Meter("m2", "", 3));
+            var joined =
+                    jooq.select(METER.CODE)
+                            .from(METER)
+                            .leftJoin(BILL)
+                            .on(BILL.METER.eq(METER.CODE))
+                            .where(METER.CODE.eq("m1"));
+            var nested =
+                    jooq.deleteFrom(METER)
+                            .where(DSL.exists(DSL.selectFrom(BILL)), METER.CODE.eq("m3"));
 
-                    assertThat(joined.bind(1, "m2").fetch(METER.CODE)).containsExactly("m2");
-                    assertThat(nested.bind(1, "m2").execute()).isOne();
-                    assertThat(meters.selectAll()).extracting(Meter::code).containsExactly("m1");
-                });
+            assertThat(joined.bind(1, "m2").fetch(METER.CODE)).containsExactly("m2");
+            assertThat(nested.bind(1, "m2").execute()).isOne();
+            assertThat(meters.selectAll()).extracting(Meter::code).containsExactly("m1");
+        });
     }
 
     @Test
@@ -141,16 +139,14 @@ abstract class AllTenantsContract {
 
     @Test
     void groupsByValuesThatMeanTheSameInAllTenantsAreRight() {
-        Tenant.ALL.run(
-                () -> {
-                    var id = clients.selectAll().getFirst().id();
-                    assertThat(bills.selectGrouped(BILL.CLIENT_ID, List.of(id)).get(id)).hasSize(1);
-                    assertThat(clients.selectGrouped(CLIENT.ID, List.of(id)).get(id)).hasSize(1);
-                    assertThat(only(meters.selectGrouped(METER.ORG, List.of("acme")))).hasSize(1);
-                    assertThat(only(clients.selectGrouped(CLIENT.TARIFF_ID, List.of(1L))))
-                            .hasSize(2);
-                    assertThat(only(bills.selectGrouped(BILL.AMOUNT, List.of(10)))).hasSize(2);
-                });
+        Tenant.ALL.run(() -> {
+            var id = clients.selectAll().getFirst().id();
+            assertThat(bills.selectGrouped(BILL.CLIENT_ID, List.of(id)).get(id)).hasSize(1);
+            assertThat(clients.selectGrouped(CLIENT.ID, List.of(id)).get(id)).hasSize(1);
+            assertThat(only(meters.selectGrouped(METER.ORG, List.of("acme")))).hasSize(1);
+            assertThat(only(clients.selectGrouped(CLIENT.TARIFF_ID, List.of(1L)))).hasSize(2);
+            assertThat(only(bills.selectGrouped(BILL.AMOUNT, List.of(10)))).hasSize(2);
+        });
     }
 
     @Test
@@ -211,40 +207,34 @@ abstract class AllTenantsContract {
     void suchAKeyIsRightWithItsTenantAndWhereItIsMeant() {
         var jooq = database.jooq();
         var byCode = METER.CODE.eq("m1");
-        Tenant.ALL.run(
-                () -> {
-                    var bill = bills.selectAll().getFirst();
-                    var both = BILL.METER.eq(METER.CODE).and(BILL.ORG.eq(METER.ORG));
-                    assertThat(database.unchecked(() -> meters.select(byCode))).hasSize(2);
-                    assertThat(bills.count(BILL.CLIENT_ID.eq(bill.clientId()).and(BILL.TERM.eq(1))))
-                            .isOne();
-                    assertThat(
-                                    jooq.selectCount()
-                                            .from(METER)
-                                            .groupBy(METER.ORG, METER.CODE)
-                                            .fetch())
-                            .hasSize(2);
-                    assertThat(
-                                    jooq.selectCount()
-                                            .from(METER)
-                                            .where(METER.ORG.eq("acme"))
-                                            .groupBy(METER.CODE)
-                                            .fetch())
-                            .hasSize(1);
-                    assertThat(jooq.select().from(BILL).join(METER).onKey().fetch()).hasSize(2);
-                    assertThat(jooq.select().from(BILL).join(CLIENT).onKey().fetch()).hasSize(2);
-                    assertThat(jooq.select().from(BILL).join(METER).on(both).fetch()).hasSize(2);
-                    assertThat(
-                                    meters.updating()
-                                            .set(METER.PRICE, 4)
-                                            .where(byCode, METER.ORG.eq("acme"))
-                                            .execute())
-                            .isOne();
-                    assertThat(bills.deleteWhere(BILL.ID.eq(bill.id()).and(BILL.METER.eq("m1"))))
-                            .isOne();
-                    assertThat(bills.deleteWhere(BILL.TERM.lt(9))).isOne();
-                    assertThat(database.unchecked(() -> meters.deleteWhere(byCode))).isEqualTo(2);
-                });
+        Tenant.ALL.run(() -> {
+            var bill = bills.selectAll().getFirst();
+            var both = BILL.METER.eq(METER.CODE).and(BILL.ORG.eq(METER.ORG));
+            assertThat(database.unchecked(() -> meters.select(byCode))).hasSize(2);
+            assertThat(bills.count(BILL.CLIENT_ID.eq(bill.clientId()).and(BILL.TERM.eq(1))))
+                    .isOne();
+            assertThat(jooq.selectCount().from(METER).groupBy(METER.ORG, METER.CODE).fetch())
+                    .hasSize(2);
+            assertThat(
+                            jooq.selectCount()
+                                    .from(METER)
+                                    .where(METER.ORG.eq("acme"))
+                                    .groupBy(METER.CODE)
+                                    .fetch())
+                    .hasSize(1);
+            assertThat(jooq.select().from(BILL).join(METER).onKey().fetch()).hasSize(2);
+            assertThat(jooq.select().from(BILL).join(CLIENT).onKey().fetch()).hasSize(2);
+            assertThat(jooq.select().from(BILL).join(METER).on(both).fetch()).hasSize(2);
+            assertThat(
+                            meters.updating()
+                                    .set(METER.PRICE, 4)
+                                    .where(byCode, METER.ORG.eq("acme"))
+                                    .execute())
+                    .isOne();
+            assertThat(bills.deleteWhere(BILL.ID.eq(bill.id()).and(BILL.METER.eq("m1")))).isOne();
+            assertThat(bills.deleteWhere(BILL.TERM.lt(9))).isOne();
+            assertThat(database.unchecked(() -> meters.deleteWhere(byCode))).isEqualTo(2);
+        });
     }
 
     @Test
@@ -253,31 +243,29 @@ abstract class AllTenantsContract {
         var ofAcme = METER.ORG.eq("acme");
         var ofBoth = METER.ORG.in("acme", "other");
         var groups = database.jooq().selectCount().from(METER).where(ofBoth).groupBy(METER.CODE);
-        Tenant.ALL.run(
-                () -> {
-                    for (var mixing :
-                            List.of(
-                                    byCode.or(ofAcme),
-                                    byCode.and(ofAcme.or(METER.PRICE.gt(0))),
-                                    byCode.and(ofAcme.not()),
-                                    byCode.and(METER.ORG.notIn("acme")),
-                                    byCode.and(ofAcme).or(METER.CODE.eq("m2")),
-                                    METER.CODE.in("m1", "m2").and(ofBoth))) {
-                        assertThatThrownBy(() -> meters.count(mixing), mixing.toString())
-                                .hasMessageContaining("unique only within a tenant");
-                    }
-                    assertThatThrownBy(groups::fetch)
-                            .hasMessageContaining("unique only within a tenant");
-                    for (var right :
-                            List.of(
-                                    ofAcme.and(byCode.or(METER.CODE.eq("m2"))),
-                                    ofAcme.and(METER.CODE.in("m1", "m2")),
-                                    byCode.and(METER.ORG.in("acme", "third")),
-                                    byCode.and(ofAcme).not(),
-                                    byCode.and(ofAcme).or(byCode.and(METER.ORG.eq("third"))))) {
-                        assertThat(meters.count(right)).as(right.toString()).isOne();
-                    }
-                });
+        Tenant.ALL.run(() -> {
+            for (var mixing :
+                    List.of(
+                            byCode.or(ofAcme),
+                            byCode.and(ofAcme.or(METER.PRICE.gt(0))),
+                            byCode.and(ofAcme.not()),
+                            byCode.and(METER.ORG.notIn("acme")),
+                            byCode.and(ofAcme).or(METER.CODE.eq("m2")),
+                            METER.CODE.in("m1", "m2").and(ofBoth))) {
+                assertThatThrownBy(() -> meters.count(mixing), mixing.toString())
+                        .hasMessageContaining("unique only within a tenant");
+            }
+            assertThatThrownBy(groups::fetch).hasMessageContaining("unique only within a tenant");
+            for (var right :
+                    List.of(
+                            ofAcme.and(byCode.or(METER.CODE.eq("m2"))),
+                            ofAcme.and(METER.CODE.in("m1", "m2")),
+                            byCode.and(METER.ORG.in("acme", "third")),
+                            byCode.and(ofAcme).not(),
+                            byCode.and(ofAcme).or(byCode.and(METER.ORG.eq("third"))))) {
+                assertThat(meters.count(right)).as(right.toString()).isOne();
+            }
+        });
     }
 
     @Test
@@ -292,23 +280,19 @@ abstract class AllTenantsContract {
                                         DSL.selectOne()
                                                 .from(BILL, METER, CLIENT)
                                                 .where(ofClient, where));
-        Tenant.ALL.run(
-                () -> {
-                    for (var mixing :
-                            List.of(
-                                    byCode.and(METER.ORG.eq("acme")),
-                                    byCode.and(METER.ORG.in(both)).and(BILL.ORG.in(both)),
-                                    BILL.METER.eq("m1"))) {
-                        assertThatThrownBy(() -> count.apply(mixing), mixing.toString())
-                                .hasMessageContaining("unique only within a tenant");
-                    }
-                    assertThat(count.apply(byCode.and(METER.ORG.eq(CLIENT.ORG)))).isEqualTo(2);
-                    assertThat(
-                                    count.apply(
-                                            byCode.and(METER.ORG.eq("acme"))
-                                                    .and(CLIENT.ORG.eq("acme"))))
-                            .isOne();
-                });
+        Tenant.ALL.run(() -> {
+            for (var mixing :
+                    List.of(
+                            byCode.and(METER.ORG.eq("acme")),
+                            byCode.and(METER.ORG.in(both)).and(BILL.ORG.in(both)),
+                            BILL.METER.eq("m1"))) {
+                assertThatThrownBy(() -> count.apply(mixing), mixing.toString())
+                        .hasMessageContaining("unique only within a tenant");
+            }
+            assertThat(count.apply(byCode.and(METER.ORG.eq(CLIENT.ORG)))).isEqualTo(2);
+            assertThat(count.apply(byCode.and(METER.ORG.eq("acme")).and(CLIENT.ORG.eq("acme"))))
+                    .isOne();
+        });
     }
 
     @Test
@@ -342,23 +326,21 @@ abstract class AllTenantsContract {
                 by -> jooq.select(METER.PRICE).distinctOn(by).from(METER);
         Function<List<Field<?>>, Select<?>> joined =
                 by -> jooq.selectOne().from(METER).join(twin).using(by);
-        Tenant.ALL.run(
-                () -> {
-                    for (var query : List.of(window, first, joined)) {
-                        assertThatThrownBy(query.apply(List.of(METER.CODE))::fetch)
-                                .hasMessageContaining("unique only within a tenant");
-                        assertThat(query.apply(List.of(METER.ORG, METER.CODE)).fetch()).hasSize(2);
-                    }
-                    assertThatThrownBy(jooq.select(codes).from(METER)::fetch)
-                            .hasMessageContaining("unique only within a tenant");
-                    assertThat(jooq.select(codes).from(METER).groupBy(METER.ORG).fetch(codes))
-                            .containsExactly(1, 1);
-                    var ofAcme = jooq.select(codes).from(METER).where(METER.ORG.eq("acme"));
-                    assertThat(ofAcme.fetch(codes)).containsExactly(1);
-                    var clientIds = DSL.countDistinct(BILL.CLIENT_ID);
-                    assertThat(jooq.select(clientIds).from(BILL).fetch(clientIds))
-                            .containsExactly(2);
-                });
+        Tenant.ALL.run(() -> {
+            for (var query : List.of(window, first, joined)) {
+                assertThatThrownBy(query.apply(List.of(METER.CODE))::fetch)
+                        .hasMessageContaining("unique only within a tenant");
+                assertThat(query.apply(List.of(METER.ORG, METER.CODE)).fetch()).hasSize(2);
+            }
+            assertThatThrownBy(jooq.select(codes).from(METER)::fetch)
+                    .hasMessageContaining("unique only within a tenant");
+            assertThat(jooq.select(codes).from(METER).groupBy(METER.ORG).fetch(codes))
+                    .containsExactly(1, 1);
+            var ofAcme = jooq.select(codes).from(METER).where(METER.ORG.eq("acme"));
+            assertThat(ofAcme.fetch(codes)).containsExactly(1);
+            var clientIds = DSL.countDistinct(BILL.CLIENT_ID);
+            assertThat(jooq.select(clientIds).from(BILL).fetch(clientIds)).containsExactly(2);
+        });
     }
 
     @Test
@@ -369,39 +351,31 @@ abstract class AllTenantsContract {
         var counted = DSL.when(METER.PRICE.gt(0), METER.CODE);
         var byName = DSL.field(DSL.name(METER.CODE.getName()));
         var window = DSL.count().over().partitionBy(DSL.coalesce(METER.CODE, "none"));
-        Tenant.ALL.run(
-                () -> {
-                    for (var merging :
-                            List.<Select<?>>of(
-                                    jooq.select(code).from(METER).groupBy(code),
-                                    jooq.selectDistinct(METER.CODE).from(METER),
-                                    jooq.select(window).from(METER),
-                                    jooq.select(DSL.countDistinct(counted)).from(METER),
-                                    jooq.select(DSL.countDistinct(METER.CODE, METER.PRICE))
-                                            .from(METER),
-                                    jooq.selectOne()
-                                            .from(METER)
-                                            .join(METER.as("twin"))
-                                            .using(byName))) {
-                        assertThatThrownBy(merging::fetch)
-                                .hasMessageContaining("unique only within a tenant");
-                    }
-                    for (var right :
-                            List.<Select<?>>of(
-                                    jooq.select(org, code).from(METER).groupBy(org, code),
-                                    jooq.selectDistinct(METER.ORG, METER.CODE).from(METER),
-                                    jooq.select(DSL.count(METER.CODE))
-                                            .from(METER)
-                                            .groupBy(METER.ORG),
-                                    jooq.select(DSL.countDistinct(counted))
-                                            .from(METER)
-                                            .groupBy(METER.ORG))) {
-                        assertThat(right.fetch()).hasSize(2);
-                    }
-                    assertThat(jooq.selectDistinct(METER.PRICE).from(METER).fetch()).hasSize(1);
-                    assertThat(jooq.fetchValue(DSL.select(DSL.count(METER.CODE)).from(METER)))
-                            .isEqualTo(2);
-                });
+        Tenant.ALL.run(() -> {
+            for (var merging :
+                    List.<Select<?>>of(
+                            jooq.select(code).from(METER).groupBy(code),
+                            jooq.selectDistinct(METER.CODE).from(METER),
+                            jooq.select(window).from(METER),
+                            jooq.select(DSL.countDistinct(counted)).from(METER),
+                            jooq.select(DSL.countDistinct(METER.CODE, METER.PRICE)).from(METER),
+                            jooq.selectOne().from(METER).join(METER.as("twin")).using(byName))) {
+                assertThatThrownBy(merging::fetch)
+                        .hasMessageContaining("unique only within a tenant");
+            }
+            for (var right :
+                    List.<Select<?>>of(
+                            jooq.select(org, code).from(METER).groupBy(org, code),
+                            jooq.selectDistinct(METER.ORG, METER.CODE).from(METER),
+                            jooq.select(DSL.count(METER.CODE)).from(METER).groupBy(METER.ORG),
+                            jooq.select(DSL.countDistinct(counted))
+                                    .from(METER)
+                                    .groupBy(METER.ORG))) {
+                assertThat(right.fetch()).hasSize(2);
+            }
+            assertThat(jooq.selectDistinct(METER.PRICE).from(METER).fetch()).hasSize(1);
+            assertThat(jooq.fetchValue(DSL.select(DSL.count(METER.CODE)).from(METER))).isEqualTo(2);
+        });
     }
 
     @Test
@@ -419,19 +393,18 @@ abstract class AllTenantsContract {
 
     @Test
     void noOtherMethodChoosesAmongTheRowsOfSeveralTenants() {
-        Tenant.ALL.run(
-                () -> {
-                    assertThatThrownBy(() -> meters.find(METER.CODE.eq("m1")))
-                            .hasMessageContaining("several rows");
-                    assertThat(meters.get(new MeterDao.Key("m1", ""))).isEmpty();
-                    assertThat(meters.get(new MeterDao.Key("m1", "other")).map(Meter::org))
-                            .contains("other");
-                    assertThat(clients.upsert(new Client(0, "other", "a@b.c", 1, null)).org())
-                            .isEqualTo("other");
-                    assertThat(clients.selectAll())
-                            .map(Client::org)
-                            .containsExactlyInAnyOrder("acme", "other");
-                });
+        Tenant.ALL.run(() -> {
+            assertThatThrownBy(() -> meters.find(METER.CODE.eq("m1")))
+                    .hasMessageContaining("several rows");
+            assertThat(meters.get(new MeterDao.Key("m1", ""))).isEmpty();
+            assertThat(meters.get(new MeterDao.Key("m1", "other")).map(Meter::org))
+                    .contains("other");
+            assertThat(clients.upsert(new Client(0, "other", "a@b.c", 1, null)).org())
+                    .isEqualTo("other");
+            assertThat(clients.selectAll())
+                    .map(Client::org)
+                    .containsExactlyInAnyOrder("acme", "other");
+        });
     }
 
     @Test
@@ -462,25 +435,21 @@ abstract class AllTenantsContract {
         var queries = new ArrayList<>(List.of("select n from counted"));
         try (var other = Database.at(url)) {
             var jooq = other.jooq();
-            Tenant.ALL.run(
-                    () -> {
-                        jooq.execute("create view counted as " + count);
-                        if (dialect == Dialect.POSTGRES) {
-                            jooq.execute(
-                                    "create function total() returns bigint return ("
-                                            + count
-                                            + ")");
-                        } else if (dialect == Dialect.MARIADB || dialect == Dialect.MYSQL) {
-                            jooq.execute(
-                                    "create function total() returns bigint reads sql data return ("
-                                            + count
-                                            + ")");
-                        } else {
-                            return;
-                        }
-                        jooq.execute("create view totals as select total() as n");
-                        queries.addAll(List.of("select total()", "select n from totals"));
-                    });
+            Tenant.ALL.run(() -> {
+                jooq.execute("create view counted as " + count);
+                if (dialect == Dialect.POSTGRES) {
+                    jooq.execute("create function total() returns bigint return (" + count + ")");
+                } else if (dialect == Dialect.MARIADB || dialect == Dialect.MYSQL) {
+                    jooq.execute(
+                            "create function total() returns bigint reads sql data return ("
+                                    + count
+                                    + ")");
+                } else {
+                    return;
+                }
+                jooq.execute("create view totals as select total() as n");
+                queries.addAll(List.of("select total()", "select n from totals"));
+            });
         }
         return queries;
     }

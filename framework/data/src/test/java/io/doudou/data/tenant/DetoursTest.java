@@ -91,14 +91,12 @@ class DetoursTest {
         var own = ACME.call(() -> notes.insert(Note.of(2, "a", "own")));
         var coded = NoteTable.NOTE.CODE.startsWith("a");
 
-        Tenant.ALL.run(
-                () -> {
-                    assertThatThrownBy(() -> notes.updateWhere(coded, own))
-                            .hasMessageContaining("the rows of all");
-                    assertThat(notes.updateWhere(coded.and(NoteTable.NOTE.TENANT.eq("acme")), own))
-                            .isOne();
-                    assertThat(notes.updateWhere(coded, Note.of(0, "a", "all"))).isEqualTo(2);
-                });
+        Tenant.ALL.run(() -> {
+            assertThatThrownBy(() -> notes.updateWhere(coded, own))
+                    .hasMessageContaining("the rows of all");
+            assertThat(notes.updateWhere(coded.and(NoteTable.NOTE.TENANT.eq("acme")), own)).isOne();
+            assertThat(notes.updateWhere(coded, Note.of(0, "a", "all"))).isEqualTo(2);
+        });
     }
 
     @Test
@@ -224,12 +222,8 @@ class DetoursTest {
 
     private void proceduresAreRefused() {
         for (var call : List.of("{call wipe()}", "{call tidy}")) {
-            assertThatThrownBy(
-                            () ->
-                                    ACME.run(
-                                            () ->
-                                                    database.jdbc(
-                                                            it -> it.prepareCall(call).execute())))
+            assertThatThrownBy(() ->
+                            ACME.run(() -> database.jdbc(it -> it.prepareCall(call).execute())))
                     .hasMessageContaining("may use a table with tenants");
         }
         assertThat(Tenant.ALL.call(NoteDao.of(database)::countAll)).isOne();

@@ -113,36 +113,31 @@ abstract class IsolationContract {
             var jooq = database.jooq();
             var clients = ClientDao.of(database);
             BOLT.run(() -> clients.insert(new Client(3, "", "a", 0, null)));
-            ACME.run(
-                    () -> {
-                        clients.insertAll(
-                                List.of(
-                                        new Client(1, "", "a", 0, null),
-                                        new Client(2, "", "b", 0, 1L)));
-                        MeterDao.of(database).insert(new Meter("m", "", 1));
-                        BillDao.of(database).insert(new Bill(0, "", 1, "m", 1, 1));
-                        clients.delete(1L);
+            ACME.run(() -> {
+                clients.insertAll(
+                        List.of(new Client(1, "", "a", 0, null), new Client(2, "", "b", 0, 1L)));
+                MeterDao.of(database).insert(new Meter("m", "", 1));
+                BillDao.of(database).insert(new Bill(0, "", 1, "m", 1, 1));
+                clients.delete(1L);
 
-                        assertThat(BillDao.of(database).countAll()).isZero();
-                        assertThat(database.unchecked(() -> clients.selectAll()))
-                                .containsExactly(new Client(2, "acme", "b", 0, null));
-                        assertThat(
-                                        database.unchecked(
-                                                () ->
-                                                        jooq.fetch(
-                                                                "select id from client where org ="
-                                                                        + " 'acme'")))
-                                .hasSize(1);
-                        for (var query :
-                                List.of(
-                                        jooq.query("truncate table bill"),
-                                        jooq.query("TRUNCATE tariff CASCADE"),
-                                        jooq.truncate("bill"),
-                                        jooq.truncate(TARIFF).cascade())) {
-                            assertThatThrownBy(query::execute)
-                                    .hasMessageContaining("truncate would delete");
-                        }
-                    });
+                assertThat(BillDao.of(database).countAll()).isZero();
+                assertThat(database.unchecked(() -> clients.selectAll()))
+                        .containsExactly(new Client(2, "acme", "b", 0, null));
+                assertThat(
+                                database.unchecked(() ->
+                                        jooq.fetch(
+                                                "select id from client where org =" + " 'acme'")))
+                        .hasSize(1);
+                for (var query :
+                        List.of(
+                                jooq.query("truncate table bill"),
+                                jooq.query("TRUNCATE tariff CASCADE"),
+                                jooq.truncate("bill"),
+                                jooq.truncate(TARIFF).cascade())) {
+                    assertThatThrownBy(query::execute)
+                            .hasMessageContaining("truncate would delete");
+                }
+            });
         }
     }
 
@@ -153,14 +148,9 @@ abstract class IsolationContract {
             Runnable plain = () -> database.jooq().execute(create);
 
             assertThatThrownBy(() -> ACME.run(plain)).hasMessageContaining("on commit drop");
-            assertThatThrownBy(
-                            () ->
-                                    ACME.run(
-                                            () ->
-                                                    database.jdbc(
-                                                            it ->
-                                                                    it.prepareStatement(create)
-                                                                            .execute())))
+            assertThatThrownBy(() ->
+                            ACME.run(() ->
+                                    database.jdbc(it -> it.prepareStatement(create).execute())))
                     .hasMessageContaining("on commit drop");
             if (dialect == Dialect.POSTGRES) {
                 var copy = database.jooq().query("create table archive as select * from bill");
@@ -178,17 +168,14 @@ abstract class IsolationContract {
             Tables.update(database, Note.class);
             var notes = NoteDao.of(database);
             var part = dialect == Dialect.POSTGRES ? "lower(text)" : "text";
-            database.unchecked(
-                    () -> {
-                        database.jooq()
-                                .execute(
-                                        "create unique index one_text on note (%s)"
-                                                .formatted(part));
-                        database.jooq()
-                                .execute(
-                                        "create unique index own_text on note (tenant, %s)"
-                                                .formatted(part));
-                    });
+            database.unchecked(() -> {
+                database.jooq()
+                        .execute("create unique index one_text on note (%s)".formatted(part));
+                database.jooq()
+                        .execute(
+                                "create unique index own_text on note (tenant, %s)"
+                                        .formatted(part));
+            });
             ((StartCheck) database.checks().getFirst().inspection()).checkStart();
             BOLT.run(() -> notes.insert(Note.of(1, "a", "bug")));
 
@@ -208,16 +195,14 @@ abstract class IsolationContract {
     @Test
     void rowsWithoutATenantAreNeverHiddenFromWorkForAll() {
         try (var database = Databases.withDefaults("0.6.0", Databases.forTenants(dialect))) {
-            database.unchecked(
-                    () -> {
-                        database.jooq()
-                                .execute(
-                                        "create table note (id bigint primary key, tenant"
-                                                + " varchar(255), code varchar(255) not null, text"
-                                                + " varchar(255) not null)");
-                        database.jooq()
-                                .execute("insert into note values (1, null, 'a', 'of nobody')");
-                    });
+            database.unchecked(() -> {
+                database.jooq()
+                        .execute(
+                                "create table note (id bigint primary key, tenant"
+                                        + " varchar(255), code varchar(255) not null, text"
+                                        + " varchar(255) not null)");
+                database.jooq().execute("insert into note values (1, null, 'a', 'of nobody')");
+            });
             if (dialect == Dialect.POSTGRES) {
                 assertThatThrownBy(() -> Tables.update(database, Note.class))
                         .hasMessageContaining("rows whose tenant is null");
@@ -233,12 +218,9 @@ abstract class IsolationContract {
         try (var log = new LogLines("io.doudou.data");
                 var database = open("0.5.0")) {
             assertThat(
-                            ACME.call(
-                                    () ->
-                                            database.jooq()
-                                                    .fetch(
-                                                            "select id from bill where org ="
-                                                                    + " 'acme'")))
+                            ACME.call(() ->
+                                    database.jooq()
+                                            .fetch("select id from bill where org =" + " 'acme'")))
                     .isEmpty();
             assertThat(log.with("nothing limits this SQL"))
                     .hasSize(dialect == Dialect.POSTGRES ? 0 : 1);

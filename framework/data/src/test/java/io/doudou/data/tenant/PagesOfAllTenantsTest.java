@@ -72,16 +72,15 @@ class PagesOfAllTenantsTest {
         var after = METER.CODE.gt("m1");
         var afterRow = after.or(METER.CODE.eq("m1").and(METER.ORG.gt("a")));
 
-        Tenant.ALL.run(
-                () -> {
-                    assertThatThrownBy(() -> meters.slice(after, 1, 0, METER.CODE))
-                            .hasMessageContaining(PROBLEM);
-                    assertThatThrownBy(() -> meters.page(after, Page.of(1, 1), METER.CODE))
-                            .hasMessageContaining(PROBLEM);
-                    assertThat(meters.slice(afterRow, 9, 0, METER.CODE, METER.ORG)).hasSize(3);
-                    assertThat(meters.slice(METER.CODE.ge("m2"), 9, 0, METER.CODE)).hasSize(2);
-                    assertThat(meters.pageAfter(after, "", 9, METER.CODE).items()).hasSize(2);
-                });
+        Tenant.ALL.run(() -> {
+            assertThatThrownBy(() -> meters.slice(after, 1, 0, METER.CODE))
+                    .hasMessageContaining(PROBLEM);
+            assertThatThrownBy(() -> meters.page(after, Page.of(1, 1), METER.CODE))
+                    .hasMessageContaining(PROBLEM);
+            assertThat(meters.slice(afterRow, 9, 0, METER.CODE, METER.ORG)).hasSize(3);
+            assertThat(meters.slice(METER.CODE.ge("m2"), 9, 0, METER.CODE)).hasSize(2);
+            assertThat(meters.pageAfter(after, "", 9, METER.CODE).items()).hasSize(2);
+        });
     }
 
     @Test

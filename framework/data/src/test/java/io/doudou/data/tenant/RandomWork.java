@@ -58,11 +58,10 @@ final class RandomWork {
         all.put(
                 "insert",
                 () ->
-                        add(
-                                note ->
-                                        random.nextBoolean()
-                                                ? notes.insert(note)
-                                                : notes.insert(note, List.of())));
+                        add(note ->
+                                random.nextBoolean()
+                                        ? notes.insert(note)
+                                        : notes.insert(note, List.of())));
         all.put("insertAll", () -> add(note -> notes.insertAll(List.of(note)).getFirst()));
         all.put("insertIfAbsent", this::insertIfAbsent);
         all.put("upsert", () -> upsert(notes::upsert));
@@ -79,21 +78,18 @@ final class RandomWork {
         all.put(
                 "updateColumnsWhere",
                 () ->
-                        change(
-                                note ->
-                                        notes.updateColumnsWhere(
-                                                        is(note.id()), note, List.of(NOTE.TEXT))
-                                                > 0));
+                        change(note ->
+                                notes.updateColumnsWhere(is(note.id()), note, List.of(NOTE.TEXT))
+                                        > 0));
         all.put(
                 "updating",
                 () ->
-                        change(
-                                note ->
-                                        notes.updating()
-                                                        .set(NOTE.TEXT, note.text())
-                                                        .where(is(note.id()))
-                                                        .execute()
-                                                > 0));
+                        change(note ->
+                                notes.updating()
+                                                .set(NOTE.TEXT, note.text())
+                                                .where(is(note.id()))
+                                                .execute()
+                                        > 0));
         all.put("delete", () -> remove(notes::delete));
         all.put("deleteWhere", () -> remove(id -> notes.deleteWhere(is(id)) > 0));
         all.put("get", () -> one(notes::get));
@@ -210,9 +206,8 @@ final class RandomWork {
         var first = notes.pageAfter(any(), "", 2, NOTE.ID);
         var rows = new ArrayList<>(first.items());
         first.next()
-                .ifPresent(
-                        cursor ->
-                                rows.addAll(notes.pageAfter(any(), cursor, KEYS, NOTE.ID).items()));
+                .ifPresent(cursor ->
+                        rows.addAll(notes.pageAfter(any(), cursor, KEYS, NOTE.ID).items()));
         each(rows);
     }
 
@@ -227,10 +222,8 @@ final class RandomWork {
                         .fetch();
         assertThat(pairs)
                 .hasSize(stored.size() * stored.size())
-                .allMatch(
-                        pair ->
-                                stored.containsValue(pair.value1())
-                                        && stored.containsValue(pair.value2()));
+                .allMatch(pair ->
+                        stored.containsValue(pair.value1()) && stored.containsValue(pair.value2()));
     }
 
     private void subquery() {

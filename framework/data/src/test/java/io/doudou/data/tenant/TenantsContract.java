@@ -108,22 +108,18 @@ abstract class TenantsContract {
                                             + Tenant.current()
                                             + " sees "
                                             + notes.selectAll().stream()
-                                                    .filter(
-                                                            it ->
-                                                                    !it.text()
-                                                                            .endsWith(
-                                                                                    delivery.message()
-                                                                                            .text()))
+                                                    .filter(it ->
+                                                            !it.text()
+                                                                    .endsWith(
+                                                                            delivery.message()
+                                                                                    .text()))
                                                     .count()),
                     SubscriptionOptions.queue("workers"));
 
             Bounded.all(
                     Stream.of(ACME, OTHER)
-                            .<Callable<Boolean>>map(
-                                    tenant ->
-                                            () ->
-                                                    tenant.call(
-                                                            () -> work(tenant.id(), outbox, inbox)))
+                            .<Callable<Boolean>>map(tenant ->
+                                    () -> tenant.call(() -> work(tenant.id(), outbox, inbox)))
                             .toList());
 
             eventually(() -> received.size() >= 2 * 2 * ROUNDS);
@@ -191,16 +187,15 @@ abstract class TenantsContract {
         Tenant.ALL.run(() -> notes.insert(ofOther));
         ACME.run(() -> notes.insert(Note.of(2, "a", "the same code")));
         var cart =
-                Tenant.ALL.call(
-                        () ->
-                                CartDao.of(database)
-                                        .insert(
-                                                new Cart(
-                                                        1,
-                                                        "acme",
-                                                        "c",
-                                                        List.of(new Cart.Item(0, "i")),
-                                                        List.of())));
+                Tenant.ALL.call(() ->
+                        CartDao.of(database)
+                                .insert(
+                                        new Cart(
+                                                1,
+                                                "acme",
+                                                "c",
+                                                List.of(new Cart.Item(0, "i")),
+                                                List.of())));
 
         assertThat(OTHER.call(() -> notes.selectAll())).extracting(Note::id).containsExactly(1L);
         assertThat(ACME.call(() -> CartDao.of(database).selectAll())).containsExactly(cart);
@@ -303,50 +298,45 @@ abstract class TenantsContract {
         var other = NOTE.as("other");
         OTHER.run(() -> notes.insert(Note.of(1, "a", "secret")));
 
-        ACME.run(
-                () -> {
-                    notes.insertAll(List.of(Note.of(2, "a", "x"), Note.of(3, "b", "y")));
-                    jooq.batch(jooq.update(NOTE).set(NOTE.TEXT, "").where(NOTE.ID.eq(0L)))
-                            .bind("z", 1L)
-                            .bind("z", 3L)
-                            .execute();
+        ACME.run(() -> {
+            notes.insertAll(List.of(Note.of(2, "a", "x"), Note.of(3, "b", "y")));
+            jooq.batch(jooq.update(NOTE).set(NOTE.TEXT, "").where(NOTE.ID.eq(0L)))
+                    .bind("z", 1L)
+                    .bind("z", 3L)
+                    .execute();
 
-                    assertThat(
-                                    jooq.select(other.TEXT)
-                                            .from(NOTE)
-                                            .join(other)
-                                            .using(NOTE.CODE)
-                                            .fetch(other.TEXT))
-                            .containsExactlyInAnyOrder("x", "z");
-                    assertThat(
-                                    jooq.select(other.TEXT)
-                                            .from(NOTE)
-                                            .leftJoin(other)
-                                            .using(NOTE.CODE)
-                                            .join(DSL.selectOne().asTable("one"))
-                                            .on(DSL.trueCondition())
-                                            .fetch(other.TEXT))
-                            .containsExactlyInAnyOrder("x", "z");
-                    assertThat(
-                                    jooq.select(other.TEXT)
-                                            .from(NOTE)
-                                            .leftJoin(other)
-                                            .on(other.CODE.eq(NOTE.CODE))
-                                            .groupBy(other.ID)
-                                            .orderBy(other.ID)
-                                            .fetch(other.TEXT))
-                            .containsExactly("x", "z");
-                    if (dialect == Dialect.POSTGRES) {
-                        assertThat(
-                                        database.transaction(
-                                                () ->
-                                                        jooq.selectFrom(NOTE)
-                                                                .forUpdate()
-                                                                .of(NOTE)
-                                                                .fetch()))
-                                .hasSize(2);
-                    }
-                });
+            assertThat(
+                            jooq.select(other.TEXT)
+                                    .from(NOTE)
+                                    .join(other)
+                                    .using(NOTE.CODE)
+                                    .fetch(other.TEXT))
+                    .containsExactlyInAnyOrder("x", "z");
+            assertThat(
+                            jooq.select(other.TEXT)
+                                    .from(NOTE)
+                                    .leftJoin(other)
+                                    .using(NOTE.CODE)
+                                    .join(DSL.selectOne().asTable("one"))
+                                    .on(DSL.trueCondition())
+                                    .fetch(other.TEXT))
+                    .containsExactlyInAnyOrder("x", "z");
+            assertThat(
+                            jooq.select(other.TEXT)
+                                    .from(NOTE)
+                                    .leftJoin(other)
+                                    .on(other.CODE.eq(NOTE.CODE))
+                                    .groupBy(other.ID)
+                                    .orderBy(other.ID)
+                                    .fetch(other.TEXT))
+                    .containsExactly("x", "z");
+            if (dialect == Dialect.POSTGRES) {
+                assertThat(
+                                database.transaction(
+                                        () -> jooq.selectFrom(NOTE).forUpdate().of(NOTE).fetch()))
+                        .hasSize(2);
+            }
+        });
         assertThat(OTHER.call(() -> notes.get(1L)).map(Note::text)).contains("secret");
     }
 
@@ -364,26 +354,16 @@ abstract class TenantsContract {
                         done.add(delivery.message().text());
                     },
                     SubscriptionOptions.queue("workers"));
-            database.transaction(
-                    () -> {
-                        ACME.run(
-                                () ->
-                                        outbox.publish(
-                                                "bills",
-                                                Message.of("first").with(Message.KEY, "INV-1")));
-                        ACME.run(
-                                () ->
-                                        outbox.publish(
-                                                "bills",
-                                                Message.of("second").with(Message.KEY, "INV-1")));
-                        Tenant.of("bolt")
-                                .run(
-                                        () ->
-                                                outbox.publish(
-                                                        "bills",
-                                                        Message.of("other")
-                                                                .with(Message.KEY, "INV-1")));
-                    });
+            database.transaction(() -> {
+                ACME.run(() ->
+                        outbox.publish("bills", Message.of("first").with(Message.KEY, "INV-1")));
+                ACME.run(() ->
+                        outbox.publish("bills", Message.of("second").with(Message.KEY, "INV-1")));
+                Tenant.of("bolt")
+                        .run(() ->
+                                outbox.publish(
+                                        "bills", Message.of("other").with(Message.KEY, "INV-1")));
+            });
             eventually(() -> done.size() == 3);
         }
         assertThat(done).containsExactly("other", "first", "second");
@@ -395,18 +375,17 @@ abstract class TenantsContract {
                 var outbox = Outbox.of(database, broker)) {
             var event = Message.of("bill").with(Message.KEY, "INV-1");
             outbox.publish("other", event);
-            database.transaction(
-                    () -> {
-                        outbox.publish("bills", event);
-                        ACME.run(() -> outbox.publish("bills", event));
-                        assertThat(
-                                        database.jooq()
-                                                .fetch(
-                                                        "select event_key from doudou_outbox where"
-                                                                + " topic = 'bills'")
-                                                .getValues(0, String.class))
-                                .containsExactly("INV-1", "INV-1");
-                    });
+            database.transaction(() -> {
+                outbox.publish("bills", event);
+                ACME.run(() -> outbox.publish("bills", event));
+                assertThat(
+                                database.jooq()
+                                        .fetch(
+                                                "select event_key from doudou_outbox where"
+                                                        + " topic = 'bills'")
+                                        .getValues(0, String.class))
+                        .containsExactly("INV-1", "INV-1");
+            });
         }
     }
 
@@ -422,16 +401,9 @@ abstract class TenantsContract {
     void anActionAfterTheCommitKeepsItsTenant() {
         OTHER.run(() -> notes.insert(Note.of(1, "a", "kept")));
 
-        Tenant.ALL.run(
-                () ->
-                        database.transaction(
-                                () ->
-                                        ACME.run(
-                                                () ->
-                                                        database.afterCommit(
-                                                                () ->
-                                                                        notes.deleteWhere(
-                                                                                allRows())))));
+        Tenant.ALL.run(() ->
+                database.transaction(() ->
+                        ACME.run(() -> database.afterCommit(() -> notes.deleteWhere(allRows())))));
 
         assertThat(OTHER.call(notes::countAll)).isOne();
     }
@@ -449,15 +421,13 @@ abstract class TenantsContract {
         assertThat(ACME.call(() -> notes.get(1L)))
                 .contains(new Note(1, "acme", "a", "third", "ada", "(program)"));
         Caller.named("alan")
-                .run(
-                        () ->
-                                ACME.run(
-                                        () ->
-                                                database.jooq()
-                                                        .update(NOTE)
-                                                        .set(NOTE.TEXT, "fourth")
-                                                        .where(NOTE.ID.eq(1L))
-                                                        .execute()));
+                .run(() ->
+                        ACME.run(() ->
+                                database.jooq()
+                                        .update(NOTE)
+                                        .set(NOTE.TEXT, "fourth")
+                                        .where(NOTE.ID.eq(1L))
+                                        .execute()));
         assertThat(ACME.call(() -> notes.get(1L)))
                 .contains(new Note(1, "acme", "a", "fourth", "ada", "alan"));
     }
@@ -470,15 +440,14 @@ abstract class TenantsContract {
         Tenant.of("8").run(() -> stocks.insert(new Stock(0, "tea", 80, 0)));
 
         Tenant.of("7")
-                .run(
-                        () -> {
-                            assertThat(stocks.get(key)).isEmpty();
-                            stocks.insert(new Stock(0, "tea", 70, 0));
+                .run(() -> {
+                    assertThat(stocks.get(key)).isEmpty();
+                    stocks.insert(new Stock(0, "tea", 70, 0));
 
-                            assertThat(stocks.get(key)).map(Stock::units).hasValue(70);
-                            assertThat(database.transaction(() -> stocks.lock(key))).isPresent();
-                            assertThat(stocks.delete(key)).isTrue();
-                        });
+                    assertThat(stocks.get(key)).map(Stock::units).hasValue(70);
+                    assertThat(database.transaction(() -> stocks.lock(key))).isPresent();
+                    assertThat(stocks.delete(key)).isTrue();
+                });
         assertThat(Tenant.ALL.call(() -> stocks.selectAll())).map(Stock::units).containsExactly(80);
     }
 
@@ -488,11 +457,10 @@ abstract class TenantsContract {
         var jooq = database.jooq();
         var ofNobody = jooq.update(NOTE).set(NOTE.TEXT, "kept").where(NOTE.CODE.eq("a"));
         List<Query> ofAcme =
-                ACME.call(
-                        () ->
-                                List.of(
-                                        notes.updating().set(NOTE.TEXT, "x").where(NOTE.ID.gt(0L)),
-                                        jooq.delete(NOTE).where(NOTE.ID.gt(0L))));
+                ACME.call(() ->
+                        List.of(
+                                notes.updating().set(NOTE.TEXT, "x").where(NOTE.ID.gt(0L)),
+                                jooq.delete(NOTE).where(NOTE.ID.gt(0L))));
 
         assertThat(OTHER.call(ofNobody::execute)).isOne();
         for (var query : ofAcme) {
@@ -508,11 +476,10 @@ abstract class TenantsContract {
     void aLazyQueryIsReadForAnotherTenantOnlyIfItsTablesHaveNone() {
         var jooq = database.jooq();
         var streams =
-                ACME.call(
-                        () ->
-                                List.of(
-                                        jooq.selectOne().fetchStream(),
-                                        jooq.selectFrom(NOTE).fetchStream()));
+                ACME.call(() ->
+                        List.of(
+                                jooq.selectOne().fetchStream(),
+                                jooq.selectFrom(NOTE).fetchStream()));
 
         assertThat(OTHER.call(streams.getFirst()::count)).isOne();
         assertThatThrownBy(() -> Tenant.ALL.run(streams.getLast()::count))
@@ -566,25 +533,16 @@ abstract class TenantsContract {
     @Test
     void aKeyOfAnotherTenantDoesNotCountAsPresent() {
         OTHER.run(() -> notes.insert(Note.of(1, "a", "foreign")));
-        ACME.run(
-                () ->
-                        database.transaction(
-                                () -> {
-                                    notes.insert(Note.of(2, "a", "own"));
+        ACME.run(() ->
+                database.transaction(() -> {
+                    notes.insert(Note.of(2, "a", "own"));
 
-                                    assertThatThrownBy(
-                                                    () ->
-                                                            notes.insertIfAbsent(
-                                                                    Note.of(1, "b", "lost")))
-                                            .isInstanceOf(ConstraintViolated.class);
-                                    assertThat(notes.insertIfAbsent(Note.of(2, "b", "same key")))
-                                            .isEmpty();
-                                    assertThat(notes.insertIfAbsent(Note.of(3, "a", "same code")))
-                                            .isEmpty();
-                                    assertThat(notes.selectAll())
-                                            .map(Note::text)
-                                            .containsExactly("own");
-                                }));
+                    assertThatThrownBy(() -> notes.insertIfAbsent(Note.of(1, "b", "lost")))
+                            .isInstanceOf(ConstraintViolated.class);
+                    assertThat(notes.insertIfAbsent(Note.of(2, "b", "same key"))).isEmpty();
+                    assertThat(notes.insertIfAbsent(Note.of(3, "a", "same code"))).isEmpty();
+                    assertThat(notes.selectAll()).map(Note::text).containsExactly("own");
+                }));
     }
 
     @Test
@@ -598,13 +556,12 @@ abstract class TenantsContract {
                         .unionAll(DSL.select(NOTE.TEXT).from(NOTE))
                         .fetchSize(1);
 
-        database.transaction(
-                () -> {
-                    try (var cursor = ACME.call(query::fetchLazy)) {
-                        assertThat(OTHER.call(notes::countAll)).isOne();
-                        assertThat(OTHER.call(() -> cursor.fetchNext(9).getValues(NOTE.TEXT)))
-                                .containsExactly("own", "own", "own", "own");
-                    }
-                });
+        database.transaction(() -> {
+            try (var cursor = ACME.call(query::fetchLazy)) {
+                assertThat(OTHER.call(notes::countAll)).isOne();
+                assertThat(OTHER.call(() -> cursor.fetchNext(9).getValues(NOTE.TEXT)))
+                        .containsExactly("own", "own", "own", "own");
+            }
+        });
     }
 }

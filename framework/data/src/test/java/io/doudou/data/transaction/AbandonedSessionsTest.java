@@ -119,13 +119,9 @@ class AbandonedSessionsTest {
                 var jooq = database.jooq();
                 awaitConnection(database);
                 assertThat(
-                                catchThrowable(
-                                        () ->
-                                                database.transaction(
-                                                        () ->
-                                                                jooq.execute(
-                                                                        "insert into sale values"
-                                                                                + " (1)"))))
+                                catchThrowable(() ->
+                                        database.transaction(() ->
+                                                jooq.execute("insert into sale values" + " (1)"))))
                         .isInstanceOf(OutcomeUnknown.class);
                 awaitConnection(database);
                 assertThat(

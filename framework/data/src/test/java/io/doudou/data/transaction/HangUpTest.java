@@ -76,16 +76,14 @@ class HangUpTest {
                 long first = round * 1_000_000;
                 var running = new CountDownLatch(1);
                 var handler =
-                        new FutureTask<>(
-                                () ->
-                                        catchThrowable(
-                                                () -> {
-                                                    for (long id = first; id < first + 1e6; id++) {
-                                                        store(database, id, actions);
-                                                        returned.add(id);
-                                                        running.countDown();
-                                                    }
-                                                }));
+                        new FutureTask<>(() ->
+                                catchThrowable(() -> {
+                                    for (long id = first; id < first + 1e6; id++) {
+                                        store(database, id, actions);
+                                        returned.add(id);
+                                        running.countDown();
+                                    }
+                                }));
                 var thread = Thread.startVirtualThread(handler);
                 await(() -> running.getCount() == 0 || handler.isDone());
                 LockSupport.parkNanos(random.nextInt(3_000_000));
@@ -102,11 +100,10 @@ class HangUpTest {
     }
 
     private static void store(Database database, long id, List<Long> actions) {
-        database.transaction(
-                () -> {
-                    PostingDao.of(database).insert(new Posting(id, 0));
-                    database.afterCommit(() -> actions.add(id));
-                });
+        database.transaction(() -> {
+            PostingDao.of(database).insert(new Posting(id, 0));
+            database.afterCommit(() -> actions.add(id));
+        });
     }
 
     @Test

@@ -141,17 +141,16 @@ final class Interpreter {
     }
 
     private void jdbc(Api api, Database.Statement<Object> work) {
-        database.jdbc(
-                connection -> {
-                    try {
-                        return work.on(connection);
-                    } catch (SQLException failure) {
-                        if (api == Api.JDBC_CATCHING) {
-                            return failure;
-                        }
-                        throw failure;
-                    }
-                });
+        database.jdbc(connection -> {
+            try {
+                return work.on(connection);
+            } catch (SQLException failure) {
+                if (api == Api.JDBC_CATCHING) {
+                    return failure;
+                }
+                throw failure;
+            }
+        });
     }
 
     private void attempt(Step step) {

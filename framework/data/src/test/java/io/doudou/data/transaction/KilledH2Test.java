@@ -102,11 +102,10 @@ class KilledH2Test {
             var postings = PostingDao.of(database);
             for (long next = first; next < first + IDS_PER_WRITER; next++) {
                 long id = next;
-                database.transaction(
-                        () -> {
-                            postings.insert(new Posting(id, 1));
-                            postings.insert(new Posting(-id, -1));
-                        });
+                database.transaction(() -> {
+                    postings.insert(new Posting(id, 1));
+                    postings.insert(new Posting(-id, -1));
+                });
                 System.out.println(CONFIRMED + id);
             }
         }

@@ -29,17 +29,15 @@ class PostgresSavepointsTest {
             var locks =
                     "select count(*) from pg_locks"
                             + " where pid = pg_backend_pid() and locktype = 'transactionid'";
-            database.transaction(
-                    () -> {
-                        for (int id = 0; id < 100; id++) {
-                            var row = new Posting(id, 0);
-                            postings.upsert(row);
-                            assertThatExceptionOfType(ConstraintViolated.class)
-                                    .isThrownBy(
-                                            () -> database.transaction(() -> postings.insert(row)));
-                        }
-                        assertThat(database.jooq().fetchValue(locks)).isEqualTo(1L);
-                    });
+            database.transaction(() -> {
+                for (int id = 0; id < 100; id++) {
+                    var row = new Posting(id, 0);
+                    postings.upsert(row);
+                    assertThatExceptionOfType(ConstraintViolated.class)
+                            .isThrownBy(() -> database.transaction(() -> postings.insert(row)));
+                }
+                assertThat(database.jooq().fetchValue(locks)).isEqualTo(1L);
+            });
         }
     }
 
@@ -59,12 +57,11 @@ class PostgresSavepointsTest {
             assertThatExceptionOfType(StatementRefused.class)
                     .isThrownBy(() -> database.transaction(catching))
                     .withMessageContaining("nested transaction");
-            database.transaction(
-                    () -> {
-                        postings.insert(new Posting(2, 0));
-                        assertThatExceptionOfType(StatementRefused.class)
-                                .isThrownBy(() -> database.transaction(catching));
-                    });
+            database.transaction(() -> {
+                postings.insert(new Posting(2, 0));
+                assertThatExceptionOfType(StatementRefused.class)
+                        .isThrownBy(() -> database.transaction(catching));
+            });
             assertThat(postings.select(noCondition())).containsExactly(new Posting(2, 0));
             assertThat(actions).isEmpty();
         }

@@ -111,27 +111,22 @@ abstract class SqlTransactionContract {
             assertThatIllegalStateException().isThrownBy(() -> jooq.connection(failing));
         }
         database.jooq()
-                .connection(
-                        connection -> {
-                            connection.setAutoCommit(false);
-                            insert(2);
-                        });
+                .connection(connection -> {
+                    connection.setAutoCommit(false);
+                    insert(2);
+                });
         assertThat(committed()).containsExactly(2L);
     }
 
     @Test
     void aTextWithSeveralStatementsFailsAsAWhole() throws SQLException {
-        database.transaction(
-                () -> {
-                    insert(2);
-                    assertThatExceptionOfType(ConstraintViolated.class)
-                            .isThrownBy(
-                                    () ->
-                                            database.jdbc(
-                                                    each -> execute(each, INSERT + ";" + INSERT)));
-                    database.jdbc(each -> execute(each, "savepoint s; " + INSERT));
-                    database.jdbc(each -> execute(each, "rollback to savepoint s"));
-                });
+        database.transaction(() -> {
+            insert(2);
+            assertThatExceptionOfType(ConstraintViolated.class)
+                    .isThrownBy(() -> database.jdbc(each -> execute(each, INSERT + ";" + INSERT)));
+            database.jdbc(each -> execute(each, "savepoint s; " + INSERT));
+            database.jdbc(each -> execute(each, "rollback to savepoint s"));
+        });
         assertThat(committed()).containsExactly(2L);
     }
 

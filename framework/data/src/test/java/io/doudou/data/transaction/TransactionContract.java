@@ -65,11 +65,10 @@ abstract class TransactionContract {
     @Test
     void aTransactionGoesOnAfterACaughtViolation() {
         insert(1);
-        database.transaction(
-                () -> {
-                    insert(2);
-                    assertThatExceptionOfType(ConstraintViolated.class).isThrownBy(() -> insert(1));
-                });
+        database.transaction(() -> {
+            insert(2);
+            assertThatExceptionOfType(ConstraintViolated.class).isThrownBy(() -> insert(1));
+        });
         assertThat(ids()).containsExactly(1L, 2L);
     }
 
@@ -183,21 +182,20 @@ abstract class TransactionContract {
         insert(1);
         try (var other = DriverManager.getConnection(url)) {
             other.setAutoCommit(false);
-            database.transaction(
-                    () -> {
-                        // SQLite has one writer, so there the first write comes after the wait.
-                        if (dialect != Dialect.SQLITE) {
-                            insert(2);
-                        }
-                        execute(other, "update posting set amount = 7 where id = 1");
-                        database.jooq().execute(shortLockTimeout());
-                        assertThatExceptionOfType(TransactionConflict.class)
-                                .isThrownBy(() -> postings.delete(1L));
-                        other.rollback();
-                        if (dialect == Dialect.SQLITE) {
-                            insert(2);
-                        }
-                    });
+            database.transaction(() -> {
+                // SQLite has one writer, so there the first write comes after the wait.
+                if (dialect != Dialect.SQLITE) {
+                    insert(2);
+                }
+                execute(other, "update posting set amount = 7 where id = 1");
+                database.jooq().execute(shortLockTimeout());
+                assertThatExceptionOfType(TransactionConflict.class)
+                        .isThrownBy(() -> postings.delete(1L));
+                other.rollback();
+                if (dialect == Dialect.SQLITE) {
+                    insert(2);
+                }
+            });
         }
         assertThat(ids()).containsExactly(1L, 2L);
     }
@@ -231,15 +229,13 @@ abstract class TransactionContract {
     void theConfigurationOfAJooqTransactionJoinsItOnAnyThreadUntilItEnds() {
         var kept = new ArrayList<org.jooq.Configuration>();
         assertThatIllegalStateException()
-                .isThrownBy(
-                        () ->
-                                database.jooq()
-                                        .transaction(
-                                                own -> {
-                                                    kept.add(own);
-                                                    insertOnAnotherThread(own, 1);
-                                                    throw new IllegalStateException("undo");
-                                                }));
+                .isThrownBy(() ->
+                        database.jooq()
+                                .transaction(own -> {
+                                    kept.add(own);
+                                    insertOnAnotherThread(own, 1);
+                                    throw new IllegalStateException("undo");
+                                }));
         insertOnAnotherThread(kept.getFirst(), 2);
         assertThat(ids()).containsExactly(2L);
     }
@@ -256,12 +252,11 @@ abstract class TransactionContract {
         Database.Action<RuntimeException> work =
                 () -> {
                     insert(1);
-                    database.jdbc(
-                            connection -> {
-                                DSL.using(connection).transaction(_ -> insert(2));
-                                connection.close();
-                                return true;
-                            });
+                    database.jdbc(connection -> {
+                        DSL.using(connection).transaction(_ -> insert(2));
+                        connection.close();
+                        return true;
+                    });
                     insert(3);
                     throw new IllegalStateException("undo");
                 };
@@ -274,11 +269,10 @@ abstract class TransactionContract {
         Database.Action<RuntimeException> work =
                 () -> {
                     insert(1);
-                    database.jdbc(
-                            connection -> {
-                                connection.rollback();
-                                return true;
-                            });
+                    database.jdbc(connection -> {
+                        connection.rollback();
+                        return true;
+                    });
                 };
         assertThatExceptionOfType(StatementRefused.class)
                 .isThrownBy(() -> database.transaction(work))
@@ -304,34 +298,31 @@ abstract class TransactionContract {
     @Test
     void aSavepointOfJdbcCodeUndoesRowsAndActions() {
         var actions = new ArrayList<String>();
-        database.transaction(
-                () ->
-                        database.jdbc(
-                                connection -> {
-                                    database.afterCommit(() -> actions.add("kept"));
-                                    insert(1);
-                                    var savepoint = connection.setSavepoint();
-                                    database.afterCommit(() -> actions.add("undone"));
-                                    insert(2);
-                                    connection.rollback(savepoint);
-                                    return true;
-                                }));
+        database.transaction(() ->
+                database.jdbc(connection -> {
+                    database.afterCommit(() -> actions.add("kept"));
+                    insert(1);
+                    var savepoint = connection.setSavepoint();
+                    database.afterCommit(() -> actions.add("undone"));
+                    insert(2);
+                    connection.rollback(savepoint);
+                    return true;
+                }));
         assertThat(ids()).containsExactly(1L);
         assertThat(actions).containsExactly("kept");
     }
 
     @Test
     void aJdbcTransactionThatIsLeftOpenIsCommitted() {
-        database.jdbc(
-                connection -> {
-                    connection.setAutoCommit(false);
-                    insert(1);
-                    connection.rollback();
-                    insert(2);
-                    connection.commit();
-                    insert(3);
-                    return true;
-                });
+        database.jdbc(connection -> {
+            connection.setAutoCommit(false);
+            insert(1);
+            connection.rollback();
+            insert(2);
+            connection.commit();
+            insert(3);
+            return true;
+        });
         assertThat(ids()).containsExactly(2L, 3L);
     }
 
@@ -349,12 +340,11 @@ abstract class TransactionContract {
 
     @Test
     void aNestedTransactionMayChangeTheSchema() {
-        database.transaction(
-                () -> {
-                    insert(1);
-                    database.transaction(() -> database.jooq().execute("create table t (n int)"));
-                    insert(2);
-                });
+        database.transaction(() -> {
+            insert(1);
+            database.transaction(() -> database.jooq().execute("create table t (n int)"));
+            insert(2);
+        });
         assertThat(ids()).containsExactly(1L, 2L);
     }
 

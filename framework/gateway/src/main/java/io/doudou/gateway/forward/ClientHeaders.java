@@ -157,17 +157,15 @@ record ClientHeaders(AddressRanges trusted, Set<String> proxyBaggage, Warnings w
      * other makes and of releases before 0.3.0 take every header for metadata.
      */
     static void overrule(HeaderList headers, Map<String, String> metadata) {
-        metadata.forEach(
-                (name, value) -> {
-                    if (CallMetadata.isMetadata(name) && HeaderSyntax.isToken(name)) {
-                        headers.remove(name);
-                        // Other values would make the call invalid; they are in the baggage.
-                        if (!name.endsWith("-bin")
-                                && value.chars().allMatch(c -> c >= ' ' && c <= '~')) {
-                            headers.add(name, value);
-                        }
-                    }
-                });
+        metadata.forEach((name, value) -> {
+            if (CallMetadata.isMetadata(name) && HeaderSyntax.isToken(name)) {
+                headers.remove(name);
+                // Other values would make the call invalid; they are in the baggage.
+                if (!name.endsWith("-bin") && value.chars().allMatch(c -> c >= ' ' && c <= '~')) {
+                    headers.add(name, value);
+                }
+            }
+        });
     }
 
     /**

@@ -134,14 +134,11 @@ record FilterView(Head head, Kind kind, Route route, Request shown) {
             return Percent.encodePath(shown.root() + passed.path());
         }
         return PathTree.segments(route.path()).stream()
-                .map(
-                        it ->
-                                PathVariables.isVariable(it)
-                                        ? Percent.encode(
-                                                        variables.getOrDefault(
-                                                                PathVariables.name(it), ""))
-                                                + PathVariables.suffix(it)
-                                        : Percent.encode(it))
+                .map(it ->
+                        PathVariables.isVariable(it)
+                                ? Percent.encode(variables.getOrDefault(PathVariables.name(it), ""))
+                                        + PathVariables.suffix(it)
+                                : Percent.encode(it))
                 .collect(Collectors.joining("/", "/", ""));
     }
 

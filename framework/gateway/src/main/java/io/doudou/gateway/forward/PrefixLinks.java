@@ -78,11 +78,10 @@ record PrefixLinks(String inner, String outer, String target) {
                 var values = headers.all(name);
                 var moved =
                         values.stream()
-                                .map(
-                                        it ->
-                                                name.equals(SET_COOKIE)
-                                                        ? links.cookie(it)
-                                                        : links.url(it, response.address(), host))
+                                .map(it ->
+                                        name.equals(SET_COOKIE)
+                                                ? links.cookie(it)
+                                                : links.url(it, response.address(), host))
                                 .toList();
                 if (!moved.equals(values)) {
                     changes.put(name, moved);
@@ -96,11 +95,9 @@ record PrefixLinks(String inner, String outer, String target) {
     String cookie(String header) {
         return COOKIE_PATH
                 .matcher(header)
-                .replaceAll(
-                        found ->
-                                Matcher.quoteReplacement(
-                                        found.group(1)
-                                                + moved(found.group(2)).orElse(found.group(2))));
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(
+                                found.group(1) + moved(found.group(2)).orElse(found.group(2))));
     }
 
     /**

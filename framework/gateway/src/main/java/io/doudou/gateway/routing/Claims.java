@@ -182,13 +182,12 @@ final class Claims {
         return prefixes.stream()
                 .filter(prefix -> !prefix.isCatchAll() && prefix.covers(claim.pattern()))
                 .findFirst()
-                .map(
-                        prefix ->
-                                "%s gives %s to %s; change one of them"
-                                        .formatted(
-                                                RoutingOptions.PREFIXES.key(),
-                                                prefix.path(),
-                                                prefix.service()));
+                .map(prefix ->
+                        "%s gives %s to %s; change one of them"
+                                .formatted(
+                                        RoutingOptions.PREFIXES.key(),
+                                        prefix.path(),
+                                        prefix.service()));
     }
 
     private boolean isOfSystem(Claim claim) {

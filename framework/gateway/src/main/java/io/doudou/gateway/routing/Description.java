@@ -81,11 +81,10 @@ record Description(long startedMillis, Map<String, Description.Part> services) {
     /** Returns a copy that shares equal parts with another description, to save memory. */
     Description sharing(Description other) {
         var shared = new HashMap<>(services);
-        shared.replaceAll(
-                (name, part) ->
-                        part.equals(other.services.get(name))
-                                ? other.services.getOrDefault(name, part)
-                                : part);
+        shared.replaceAll((name, part) ->
+                part.equals(other.services.get(name))
+                        ? other.services.getOrDefault(name, part)
+                        : part);
         return new Description(startedMillis, Map.copyOf(shared));
     }
 

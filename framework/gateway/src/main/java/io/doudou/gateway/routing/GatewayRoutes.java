@@ -247,13 +247,11 @@ public final class GatewayRoutes implements AutoCloseable {
                         .map(it -> AnnouncedRoute.of(it, settings.rules(it.key().service())))
                         .toList(),
                 settings.prefixes().stream()
-                        .map(
-                                prefix ->
-                                        PrefixRoute.of(
-                                                prefix,
-                                                groups.getOrDefault(prefix.service(), none)
-                                                        .members(),
-                                                settings))
+                        .map(prefix ->
+                                PrefixRoute.of(
+                                        prefix,
+                                        groups.getOrDefault(prefix.service(), none).members(),
+                                        settings))
                         .toList(),
                 dice);
     }

@@ -13,11 +13,10 @@ record PathShape(List<String> segments) {
     static PathShape of(String pattern) {
         return new PathShape(
                 PathTree.segments(pattern).stream()
-                        .map(
-                                segment ->
-                                        PathVariables.isVariable(segment)
-                                                ? VARIABLE + PathVariables.suffix(segment)
-                                                : segment)
+                        .map(segment ->
+                                PathVariables.isVariable(segment)
+                                        ? VARIABLE + PathVariables.suffix(segment)
+                                        : segment)
                         .toList());
     }
 

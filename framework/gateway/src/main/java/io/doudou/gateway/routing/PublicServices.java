@@ -98,15 +98,13 @@ final class PublicServices {
                 .filter(route -> !route.path().isEmpty())
                 .forEach(route -> granted.add(operation(route.method(), route.path())));
         return all.elements().stream()
-                .map(
-                        document ->
-                                PublicDocument.cut(
-                                        document,
-                                        "",
-                                        (method, path) ->
-                                                path.startsWith("/")
-                                                        && granted.contains(
-                                                                operation(method, path))))
+                .map(document ->
+                        PublicDocument.cut(
+                                document,
+                                "",
+                                (method, path) ->
+                                        path.startsWith("/")
+                                                && granted.contains(operation(method, path))))
                 .toList();
     }
 

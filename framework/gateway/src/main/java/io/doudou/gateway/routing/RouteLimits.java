@@ -114,12 +114,9 @@ public final class RouteLimits {
         prefixes.forEach(prefix -> routed.add("* " + prefix.path() + "/*"));
         services.stream()
                 .flatMap(service -> service.routes().stream())
-                .forEach(
-                        it ->
-                                routed.add(
-                                        it.method()
-                                                + " "
-                                                + (it.path().isEmpty() ? it.grpc() : it.path())));
+                .forEach(it ->
+                        routed.add(
+                                it.method() + " " + (it.path().isEmpty() ? it.grpc() : it.path())));
         timeouts.keySet().forEach(route -> report(RoutingOptions.TIMEOUTS, route, routed));
         rated.forEach(route -> report(AccessOptions.RATE_ROUTES, route, routed));
     }
@@ -134,10 +131,9 @@ public final class RouteLimits {
             var similar =
                     routed.stream()
                             .sorted(
-                                    Comparator.comparingInt(
-                                            it ->
-                                                    -Arrays.mismatch(
-                                                            it.toCharArray(), route.toCharArray())))
+                                    Comparator.comparingInt(it ->
+                                            -Arrays.mismatch(
+                                                    it.toCharArray(), route.toCharArray())))
                             .limit(SHOWN_MAX)
                             .toList();
             LOG.log(

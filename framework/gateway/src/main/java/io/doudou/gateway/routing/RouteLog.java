@@ -52,10 +52,8 @@ final class RouteLog {
         var now =
                 services.stream()
                         .filter(it -> !it.description().at("ignoresOutsideMetadata").isTrue())
-                        .filter(
-                                it ->
-                                        it.routes().stream()
-                                                .anyMatch(route -> !route.grpc().isEmpty()))
+                        .filter(it ->
+                                it.routes().stream().anyMatch(route -> !route.grpc().isEmpty()))
                         .map(PublicService::name)
                         .collect(Collectors.toSet());
         for (var name : now) {

@@ -54,10 +54,8 @@ final class RouteTable {
             if (claim.isGrpc()) {
                 procedures.put(claim.pattern(), route);
                 aliases(claim)
-                        .forEach(
-                                it ->
-                                        aliased.computeIfAbsent(it, _ -> new ArrayList<>())
-                                                .add(route));
+                        .forEach(it ->
+                                aliased.computeIfAbsent(it, _ -> new ArrayList<>()).add(route));
             } else {
                 trees.computeIfAbsent(claim.lane(), _ -> new PathTree<>())
                         .computeIfAbsent(claim.pattern(), new ArrayList<>(), HashMap::new)

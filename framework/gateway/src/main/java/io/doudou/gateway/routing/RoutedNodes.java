@@ -30,13 +30,12 @@ final class RoutedNodes implements Registry {
 
     synchronized void update(Map<String, Members.Group> groups) {
         var now = new TreeMap<String, List<Service>>();
-        groups.forEach(
-                (name, group) -> {
-                    var nodes = group.members().stream().map(Member::node).toList();
-                    if (!nodes.isEmpty()) {
-                        now.put(name, List.of(Service.of(name, nodes)));
-                    }
-                });
+        groups.forEach((name, group) -> {
+            var nodes = group.members().stream().map(Member::node).toList();
+            if (!nodes.isEmpty()) {
+                now.put(name, List.of(Service.of(name, nodes)));
+            }
+        });
         services = now;
         watches.forEach((watch, name) -> watch.offer(lookup(name)));
     }

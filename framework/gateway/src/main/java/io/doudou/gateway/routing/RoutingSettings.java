@@ -105,10 +105,9 @@ record RoutingSettings(
     private static void checkSticky(Prefix prefix, List<VersionRule> versions) {
         var isShared =
                 versions.stream()
-                        .anyMatch(
-                                it ->
-                                        it.service().equals(prefix.service())
-                                                && it.share() % VersionRule.ALL > 0);
+                        .anyMatch(it ->
+                                it.service().equals(prefix.service())
+                                        && it.share() % VersionRule.ALL > 0);
         if (isShared && prefix.has(Prefix.Word.STICKY)) {
             throw new IllegalArgumentException(
                     "%s sends a random share to a version of %s, whose prefix is sticky; choose the version by a header"

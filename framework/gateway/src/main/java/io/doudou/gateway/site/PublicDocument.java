@@ -51,14 +51,13 @@ public record PublicDocument(String version, Function<PublicService, List<Json>>
     /** Routes that only carry the access rules. */
     private static List<Route> rules(PublicService service, LoginRelay login) {
         return service.routes().stream()
-                .map(
-                        route ->
-                                Route.of(
-                                                route.name(),
-                                                route.method(),
-                                                route.path(),
-                                                _ -> Response.noContent())
-                                        .allowing(login.access(route.access())))
+                .map(route ->
+                        Route.of(
+                                        route.name(),
+                                        route.method(),
+                                        route.path(),
+                                        _ -> Response.noContent())
+                                .allowing(login.access(route.access())))
                 .toList();
     }
 }

@@ -49,12 +49,11 @@ class ForwardedBodiesTest {
         var body = new CompletableFuture<String>();
         var client =
                 stage.client(
-                        stage.node(
-                                connection -> {
-                                    connection.headerLines();
-                                    begun.countDown();
-                                    body.complete(Stage.chunks(connection));
-                                }));
+                        stage.node(connection -> {
+                            connection.headerLines();
+                            begun.countDown();
+                            body.complete(Stage.chunks(connection));
+                        }));
 
         client.send(UPLOAD + "\r\n" + Stage.chunk("half"));
         begun.await();
@@ -67,13 +66,12 @@ class ForwardedBodiesTest {
     void theServiceDecidesWhetherItWantsTheBody() throws Exception {
         var client =
                 stage.client(
-                        stage.node(
-                                connection -> {
-                                    if (connection.headerLines().contains("Expect: 100-continue")) {
-                                        connection.send("HTTP/1.1 100 Continue\r\n\r\n");
-                                        connection.send(RawNode.ok(Stage.chunks(connection)));
-                                    }
-                                }));
+                        stage.node(connection -> {
+                            if (connection.headerLines().contains("Expect: 100-continue")) {
+                                connection.send("HTTP/1.1 100 Continue\r\n\r\n");
+                                connection.send(RawNode.ok(Stage.chunks(connection)));
+                            }
+                        }));
 
         assertThat(client.send(UPLOAD + "Expect: 100-continue\r\n\r\n").readResponse().status())
                 .isEqualTo(100);
@@ -86,13 +84,11 @@ class ForwardedBodiesTest {
     void aServiceMayRespondBeforeTheBodyHasEnded(String rest) throws Exception {
         var client =
                 stage.client(
-                        stage.node(
-                                connection -> {
-                                    connection.headerLines();
-                                    connection.send(
-                                            RawNode.response("403 X", "text/plain", "not you"));
-                                    Stage.awaitEnd(connection.in());
-                                }));
+                        stage.node(connection -> {
+                            connection.headerLines();
+                            connection.send(RawNode.response("403 X", "text/plain", "not you"));
+                            Stage.awaitEnd(connection.in());
+                        }));
 
         assertThat(client.send(UPLOAD + rest).readResponse().text()).isEqualTo("not you");
         assertThat(client.isClosed()).isTrue();
@@ -110,14 +106,13 @@ class ForwardedBodiesTest {
         var cancelled = new CompletableFuture<Boolean>();
         var client =
                 stage.client(
-                        stage.node(
-                                connection -> {
-                                    connection.request();
-                                    connection.send(beginning);
-                                    begun.countDown();
-                                    Stage.awaitEnd(connection.in());
-                                    cancelled.complete(true);
-                                }));
+                        stage.node(connection -> {
+                            connection.request();
+                            connection.send(beginning);
+                            begun.countDown();
+                            Stage.awaitEnd(connection.in());
+                            cancelled.complete(true);
+                        }));
 
         client.sendGet("/");
         begun.await();
@@ -133,17 +128,16 @@ class ForwardedBodiesTest {
     void eventsPassAtOnceAndOutliveTheRequestTimeout() throws Exception {
         var next = new CountDownLatch(1);
         var events =
-                stage.node(
-                        connection -> {
-                            connection.request();
-                            connection.send(
-                                    Stage.CHUNKED
-                                            + "Content-Type: text/event-stream\r\n\r\n"
-                                            + Stage.chunk("data: 1\n"));
-                            next.await();
-                            connection.send(Stage.chunk("data: 2\n"));
-                            Stage.awaitEnd(connection.in());
-                        });
+                stage.node(connection -> {
+                    connection.request();
+                    connection.send(
+                            Stage.CHUNKED
+                                    + "Content-Type: text/event-stream\r\n\r\n"
+                                    + Stage.chunk("data: 1\n"));
+                    next.await();
+                    connection.send(Stage.chunk("data: 2\n"));
+                    Stage.awaitEnd(connection.in());
+                });
         var clock = new ManualTicker();
         var gateway = stage.gateway(Map.of("GDD_HTTP_LOOPS", "1"), clock, events).start();
         var idle = stage.client(gateway);
@@ -181,18 +175,17 @@ class ForwardedBodiesTest {
         var megabytes = 64;
         var gateway =
                 stage.gateway(
-                        stage.node(
-                                connection -> {
-                                    connection.request();
-                                    connection.send(
-                                            "HTTP/1.1 200 OK\r\nContent-Length: "
-                                                    + (megabytes << 20)
-                                                    + "\r\n\r\n");
-                                    var megabyte = new byte[1 << 20];
-                                    for (int i = 0; i < megabytes; i++) {
-                                        connection.send(megabyte);
-                                    }
-                                }));
+                        stage.node(connection -> {
+                            connection.request();
+                            connection.send(
+                                    "HTTP/1.1 200 OK\r\nContent-Length: "
+                                            + (megabytes << 20)
+                                            + "\r\n\r\n");
+                            var megabyte = new byte[1 << 20];
+                            for (int i = 0; i < megabytes; i++) {
+                                connection.send(megabyte);
+                            }
+                        }));
         var client = stage.client(gateway);
 
         client.sendGet("/").readHeaders();

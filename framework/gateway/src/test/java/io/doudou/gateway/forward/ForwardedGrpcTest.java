@@ -28,18 +28,17 @@ class ForwardedGrpcTest {
 
     /** A node that waits for a call, runs the rest of its script, and closes the connection. */
     private String node(RawNode.NodeScript rest) throws IOException {
-        return stage.node(
-                connection -> {
-                    connection.in().readNBytes(RawHttp2.PREFACE.length());
-                    connection.sendFrame(RawHttp2.SETTINGS, 0, 0, new byte[0]);
-                    var frame = RawHttp2.Frame.read(connection.in());
-                    while (frame.type() != RawHttp2.HEADERS) {
-                        frame = RawHttp2.Frame.read(connection.in());
-                    }
-                    stream = frame.stream();
-                    called.countDown();
-                    rest.run(connection);
-                });
+        return stage.node(connection -> {
+            connection.in().readNBytes(RawHttp2.PREFACE.length());
+            connection.sendFrame(RawHttp2.SETTINGS, 0, 0, new byte[0]);
+            var frame = RawHttp2.Frame.read(connection.in());
+            while (frame.type() != RawHttp2.HEADERS) {
+                frame = RawHttp2.Frame.read(connection.in());
+            }
+            stream = frame.stream();
+            called.countDown();
+            rest.run(connection);
+        });
     }
 
     private RawHttp2 call(BareGateway gateway, String timeout) throws IOException {
@@ -70,15 +69,14 @@ class ForwardedGrpcTest {
         var client =
                 call(
                         stage.gateway(
-                                node(
-                                        connection -> {
-                                            connection.sendFrame(
-                                                    RawHttp2.HEADERS,
-                                                    RawHttp2.END_HEADERS,
-                                                    stream,
-                                                    new byte[] {STATUS_200});
-                                            received.await();
-                                        })),
+                                node(connection -> {
+                                    connection.sendFrame(
+                                            RawHttp2.HEADERS,
+                                            RawHttp2.END_HEADERS,
+                                            stream,
+                                            new byte[] {STATUS_200});
+                                    received.await();
+                                })),
                         "1M");
 
         client.next(RawHttp2.HEADERS);
@@ -91,14 +89,13 @@ class ForwardedGrpcTest {
     void theDeadlineOfTheClientEndsTheCallOnBothSides() throws Exception {
         var cancelled = new CountDownLatch(1);
         var silent =
-                node(
-                        connection -> {
-                            var frame = RawHttp2.Frame.read(connection.in());
-                            while (frame.type() != RawHttp2.RST_STREAM) {
-                                frame = RawHttp2.Frame.read(connection.in());
-                            }
-                            cancelled.countDown();
-                        });
+                node(connection -> {
+                    var frame = RawHttp2.Frame.read(connection.in());
+                    while (frame.type() != RawHttp2.RST_STREAM) {
+                        frame = RawHttp2.Frame.read(connection.in());
+                    }
+                    cancelled.countDown();
+                });
         var clock = new ManualTicker();
         var client = call(stage.gateway(Map.of(), clock, silent).start(), "100m");
 

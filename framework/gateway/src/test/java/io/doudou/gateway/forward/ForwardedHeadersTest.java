@@ -73,11 +73,8 @@ class ForwardedHeadersTest {
                         "TE",
                         "Upgrade");
         var lines =
-                names.flatMap(
-                                name ->
-                                        Stream.of(
-                                                name,
-                                                name.replace('-', '_').toUpperCase(Locale.ROOT)))
+                names.flatMap(name ->
+                                Stream.of(name, name.replace('-', '_').toUpperCase(Locale.ROOT)))
                         .map(name -> name + ": forged=1")
                         .toArray(String[]::new);
 
@@ -168,11 +165,10 @@ class ForwardedHeadersTest {
     void theCallFiltersOfTheGatewayAddNoCredentials() throws Exception {
         var gateway = stage.gateway(Map.of(), new PausedTicker(), node(RawNode.ok("1")));
         gateway.application()
-                .callFilter(
-                        (attempt, next) -> {
-                            attempt.header("Authorization", "Bearer gateway");
-                            next.run();
-                        });
+                .callFilter((attempt, next) -> {
+                    attempt.header("Authorization", "Bearer gateway");
+                    next.run();
+                });
 
         stage.client(gateway.start()).get("/");
 
@@ -231,23 +227,18 @@ class ForwardedHeadersTest {
     void aRequestThatComesBackIsRefused() throws Exception {
         var port = new CompletableFuture<Integer>();
         var back =
-                stage.node(
-                        connection -> {
-                            try (var again = new RawClient(port.get())) {
-                                var response =
-                                        again.send(
-                                                        String.join(
-                                                                        "\r\n",
-                                                                        connection.headerLines())
-                                                                + "\r\n\r\n")
-                                                .readResponse();
-                                connection.send(
-                                        RawNode.response(
-                                                response.status() + " X",
-                                                "text/plain",
-                                                response.text()));
-                            }
-                        });
+                stage.node(connection -> {
+                    try (var again = new RawClient(port.get())) {
+                        var response =
+                                again.send(
+                                                String.join("\r\n", connection.headerLines())
+                                                        + "\r\n\r\n")
+                                        .readResponse();
+                        connection.send(
+                                RawNode.response(
+                                        response.status() + " X", "text/plain", response.text()));
+                    }
+                });
         var gateway = stage.gateway(back);
         port.complete(gateway.port());
 

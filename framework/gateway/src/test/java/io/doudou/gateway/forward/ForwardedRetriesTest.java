@@ -111,12 +111,11 @@ class ForwardedRetriesTest {
     @Test
     void aPostGoesToAnotherNodeIfTheFirstRefusesTheConnection() throws Exception {
         var echo =
-                stage.node(
-                        connection -> {
-                            while (!connection.headerLines().isEmpty()) {
-                                connection.send(RawNode.ok(Stage.chunks(connection)));
-                            }
-                        });
+                stage.node(connection -> {
+                    while (!connection.headerLines().isEmpty()) {
+                        connection.send(RawNode.ok(Stage.chunks(connection)));
+                    }
+                });
         var client = stage.client(stage.add(new RefusingPort()).address(), echo);
 
         for (int i = 0; i < 2; i++) {

@@ -179,12 +179,11 @@ class ForwardedSocketsTest {
         var gateway = stage.gateway(Map.of(), clock, stage.node(this::echo));
         var ann = Caller.named("ann").withExpiry(clock.now().plusSeconds(3600));
         gateway.application()
-                .authenticate(
-                        request ->
-                                request.headers()
-                                        .first("Authorization")
-                                        .filter("Bearer ann"::equals)
-                                        .map(_ -> ann));
+                .authenticate(request ->
+                        request.headers()
+                                .first("Authorization")
+                                .filter("Bearer ann"::equals)
+                                .map(_ -> ann));
         var client = stage.client(gateway.start());
         open(client, "Sec-WebSocket-Protocol: bearer, ann");
         read(client, FRAME.length());

@@ -33,12 +33,11 @@ class WaitingUploadTest {
     @BeforeEach
     void upload() throws Exception {
         var node =
-                stage.node(
-                        connection -> {
-                            connection.headerLines();
-                            connection.in().skipNBytes(BYTES);
-                            connection.send(RawNode.ok("all"));
-                        });
+                stage.node(connection -> {
+                    connection.headerLines();
+                    connection.in().skipNBytes(BYTES);
+                    connection.send(RawNode.ok("all"));
+                });
         var gateway =
                 stage.gateway(
                         Map.of(
@@ -50,25 +49,23 @@ class WaitingUploadTest {
                         node);
         var begun = new CountDownLatch(1);
         gateway.application()
-                .filter(
-                        (request, next) -> {
-                            try {
-                                begun.countDown();
-                                reads.await();
-                                return next.handle(request);
-                            } finally {
-                                ended.countDown();
-                            }
-                        });
+                .filter((request, next) -> {
+                    try {
+                        begun.countDown();
+                        reads.await();
+                        return next.handle(request);
+                    } finally {
+                        ended.countDown();
+                    }
+                });
         client = stage.client(gateway.start());
         client.send("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: " + BYTES + "\r\n\r\n");
         Thread.ofVirtual().start(new FutureTask<>(() -> client.send(new byte[BYTES])));
         begun.await();
-        eventually(
-                () -> {
-                    clock.advance(Duration.ofMillis(20));
-                    return client.in().available() > 0;
-                });
+        eventually(() -> {
+            clock.advance(Duration.ofMillis(20));
+            return client.in().available() > 0;
+        });
     }
 
     @Test

@@ -107,11 +107,10 @@ class GatewayRoutesTest {
         assertThat(ask(gateway, "GET /books")).isEqualTo("503");
 
         // It does not wait for ever.
-        eventually(
-                () -> {
-                    cluster.ticker.advance(Duration.ofMillis(100));
-                    return gateway.isReady();
-                });
+        eventually(() -> {
+            cluster.ticker.advance(Duration.ofMillis(100));
+            return gateway.isReady();
+        });
     }
 
     @Test

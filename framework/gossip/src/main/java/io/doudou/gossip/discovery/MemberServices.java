@@ -85,14 +85,13 @@ final class MemberServices {
                 .filter(each -> keys(List.of(each)).equals(keys(List.of(now))))
                 .filter(each -> !each.equals(withUnknownEndpoints(each)))
                 .findFirst()
-                .map(
-                        same ->
-                                new Service(
-                                        now.name(),
-                                        now.version(),
-                                        now.metadata(),
-                                        same.endpoints(),
-                                        now.nodes()))
+                .map(same ->
+                        new Service(
+                                now.name(),
+                                now.version(),
+                                now.metadata(),
+                                same.endpoints(),
+                                now.nodes()))
                 .orElseGet(() -> withUnknownEndpoints(now));
     }
 

@@ -153,12 +153,9 @@ class TwoMembersTest {
         var provider = peer("provider", port, received);
         provider.updateMeta(Bytes.of(offer.json()));
 
-        eventually(
-                () ->
-                        received.stream()
-                                        .filter(it -> OfferRequest.read(it.toArray()).isPresent())
-                                        .count()
-                                >= 2);
+        eventually(() ->
+                received.stream().filter(it -> OfferRequest.read(it.toArray()).isPresent()).count()
+                        >= 2);
 
         var catalogs = new Catalogs();
         catalogs.put("provider", 7, List.of(large()));
@@ -279,11 +276,10 @@ class TwoMembersTest {
             before.register(Service.of("usersvc", List.of(NODE)));
             seen(watch, found -> found.size() == 1);
             registry("now", 0, port, 1).register(now);
-            eventually(
-                    () ->
-                            caller.roster().sightings().stream()
-                                    .map(Sighting::address)
-                                    .anyMatch("http://127.0.0.1:7070"::equals));
+            eventually(() ->
+                    caller.roster().sightings().stream()
+                            .map(Sighting::address)
+                            .anyMatch("http://127.0.0.1:7070"::equals));
 
             before.close();
 

@@ -240,17 +240,16 @@ public final class HttpBroker implements Broker {
     }
 
     private synchronized void warnOfDeadLetters() {
-        deadLetters.forEach(
-                (queue, store) -> {
-                    if (store.count() > 0) {
-                        LOG.log(
-                                Level.WARNING,
-                                "{0}: closed, and {1} dead letters are lost; an outbox would keep"
-                                        + " them",
-                                queue.topic(),
-                                Long.toString(store.count()));
-                    }
-                });
+        deadLetters.forEach((queue, store) -> {
+            if (store.count() > 0) {
+                LOG.log(
+                        Level.WARNING,
+                        "{0}: closed, and {1} dead letters are lost; an outbox would keep"
+                                + " them",
+                        queue.topic(),
+                        Long.toString(store.count()));
+            }
+        });
         deadLetters.clear();
     }
 

@@ -68,10 +68,8 @@ record PostedAttempts(Subscribers subscribers, Clients clients, Runnable closeUn
         return subscribers.of(member.topic()).stream()
                 .filter(each -> each.id().equals(member.id()))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new Unreachable(
-                                        "a subscription to " + member.topic() + " has ended"));
+                .orElseThrow(() ->
+                        new Unreachable("a subscription to " + member.topic() + " has ended"));
     }
 
     /** A subscriber that knows no single attempts makes all of its own, and responds with 500. */

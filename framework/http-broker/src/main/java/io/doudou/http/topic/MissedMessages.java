@@ -48,9 +48,8 @@ final class MissedMessages {
             queues.keySet()
                     .removeIf(
                             queue -> queue.topic().equals(topic) && present.contains(queue.name()));
-            queues.replaceAll(
-                    (queue, missed) ->
-                            queue.topic().equals(topic) ? oneMore(queue, missed) : missed);
+            queues.replaceAll((queue, missed) ->
+                    queue.topic().equals(topic) ? oneMore(queue, missed) : missed);
         }
     }
 
@@ -70,15 +69,14 @@ final class MissedMessages {
 
     List<WorkerStatus> statuses() {
         var all = new ArrayList<WorkerStatus>();
-        queues.forEach(
-                (queue, missed) ->
-                        all.add(
-                                new WorkerStatus(
-                                        "http-backlog",
-                                        true,
-                                        0,
-                                        Optional.of(missed.since()),
-                                        Optional.of(problem(queue, missed)))));
+        queues.forEach((queue, missed) ->
+                all.add(
+                        new WorkerStatus(
+                                "http-backlog",
+                                true,
+                                0,
+                                Optional.of(missed.since()),
+                                Optional.of(problem(queue, missed)))));
         return all;
     }
 

@@ -150,13 +150,12 @@ class FailingReceiverTest {
     @Test
     void aSubscriberThatKnowsNoSingleAttemptsIsJudgedByItsStatus() throws Exception {
         try (var node =
-                new RawNode(
-                        line -> {
-                            for (var status : List.of(200, 500, 409, 504)) {
-                                line.request();
-                                line.send("HTTP/1.1 " + status + " X\r\nContent-Length: 0\r\n\r\n");
-                            }
-                        })) {
+                new RawNode(line -> {
+                    for (var status : List.of(200, 500, 409, 504)) {
+                        line.request();
+                        line.send("HTTP/1.1 " + status + " X\r\nContent-Length: 0\r\n\r\n");
+                    }
+                })) {
             var old = new Node("old", node.address(), Map.of("topic", "orders"));
             registry.register(
                     new Service("micro.http.broker", "billing", Map.of(), List.of(), List.of(old)));

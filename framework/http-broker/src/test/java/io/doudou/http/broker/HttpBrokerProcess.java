@@ -43,12 +43,8 @@ final class HttpBrokerProcess implements Broker {
                         ticker);
         broker = new HttpBroker(registry, clients, this::address, random, ticker);
         server =
-                RunningServer.withProtocols(
-                        threads ->
-                                new Deliveries(
-                                        broker,
-                                        RequestProtocols.NONE,
-                                        threads.watch("deliveries")));
+                RunningServer.withProtocols(threads ->
+                        new Deliveries(broker, RequestProtocols.NONE, threads.watch("deliveries")));
     }
 
     String address() {

@@ -110,10 +110,8 @@ class HttpBrokerTest {
     @Test
     void nothingIsLeftOfASubscriptionThatCannotBeAnnounced() {
         registry.close();
-        assertThatThrownBy(
-                        () ->
-                                here.subscribe(
-                                        "orders", received::add, SubscriptionOptions.defaults()))
+        assertThatThrownBy(() ->
+                        here.subscribe("orders", received::add, SubscriptionOptions.defaults()))
                 .isInstanceOf(IllegalStateException.class);
         assertThat(here.broker.localSubscriptions("orders")).isEmpty();
     }
@@ -212,11 +210,10 @@ class HttpBrokerTest {
             announce("gone", "billing", refusing.address());
             var publishing = new FutureTask<>(() -> published(publisher));
             Thread.ofVirtual().start(publishing);
-            eventually(
-                    () -> {
-                        ticker.advance(Duration.ofMillis(200));
-                        return publishing.isDone();
-                    });
+            eventually(() -> {
+                ticker.advance(Duration.ofMillis(200));
+                return publishing.isDone();
+            });
             assertThatThrownBy(publishing::get).hasCauseInstanceOf(Unreachable.class);
         }
     }
@@ -275,26 +272,24 @@ class HttpBrokerTest {
 
     /** A subscriber that responds with these statuses in turn, and records the requests. */
     private RawNode responding(String... statuses) throws IOException {
-        return new RawNode(
-                line -> {
-                    for (var status : statuses) {
-                        requests.add(line.request().requestLine());
-                        line.send("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n");
-                    }
-                });
+        return new RawNode(line -> {
+            for (var status : statuses) {
+                requests.add(line.request().requestLine());
+                line.send("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n");
+            }
+        });
     }
 
     @Test
     void aSubscriberThatDisconnectsBeforeItsAckIsRetried() throws Exception {
         var done = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
         try (var node =
-                new RawNode(
-                        line -> {
-                            requests.add(line.request().requestLine());
-                            if (requests.size() > 2) {
-                                line.send(done);
-                            }
-                        })) {
+                new RawNode(line -> {
+                    requests.add(line.request().requestLine());
+                    if (requests.size() > 2) {
+                        line.send(done);
+                    }
+                })) {
             announce("dying", "ff.http.broadcast", node.address());
             here.publish("orders", MESSAGE);
             assertThat(requests).hasSize(3);

@@ -96,13 +96,12 @@ record AttemptedCall(
             return all;
         }
         var named = new LinkedHashMap<String, String>();
-        all.forEach(
-                (name, value) -> {
-                    // Other entries are sent only in the header "baggage".
-                    if (CallMetadata.isMetadata(name) && HeaderSyntax.isToken(name)) {
-                        named.put(name, value);
-                    }
-                });
+        all.forEach((name, value) -> {
+            // Other entries are sent only in the header "baggage".
+            if (CallMetadata.isMetadata(name) && HeaderSyntax.isToken(name)) {
+                named.put(name, value);
+            }
+        });
         if (request.headers().get(IdempotencyKey.HEADER) != null) {
             // The key of this call is not to be replaced by that of the enclosing one.
             named.keySet().removeIf(IdempotencyKey.HEADER::equalsIgnoreCase);

@@ -53,11 +53,8 @@ record Candidates(
     /** The nodes that are in service; all nodes if none of those can take the call. */
     Stream<Candidate> eligible() {
         var hasServing =
-                all().anyMatch(
-                                each ->
-                                        each.isServing()
-                                                && each.peer().isReachable()
-                                                && !each.lacksMethod());
+                all().anyMatch(each ->
+                        each.isServing() && each.peer().isReachable() && !each.lacksMethod());
         return hasServing ? all().filter(Candidate::isServing) : all();
     }
 

@@ -233,15 +233,14 @@ public final class Clients implements AutoCloseable {
                         limits.idleTimeout(),
                         Math.max(limits.responseBytesMax(), Relay.WHOLE_BYTES_MAX),
                         limits.lifetime());
-        return new RelayClients(
-                (service, isHttp2) -> {
-                    Function<Node, Optional<Peer>> connect =
-                            node -> Optional.of(relayPeer(service, node, isHttp2, unlimited));
-                    var peers = new Peers(service, nodes, Selection.ANY, connect, workers, ticker);
-                    var client = balanced(peers, Selection.ANY);
-                    selectionClients.add(client);
-                    return client;
-                });
+        return new RelayClients((service, isHttp2) -> {
+            Function<Node, Optional<Peer>> connect =
+                    node -> Optional.of(relayPeer(service, node, isHttp2, unlimited));
+            var peers = new Peers(service, nodes, Selection.ANY, connect, workers, ticker);
+            var client = balanced(peers, Selection.ANY);
+            selectionClients.add(client);
+            return client;
+        });
     }
 
     private Peer relayPeer(String service, Node node, boolean isHttp2, ClientLimits unlimited) {
@@ -318,21 +317,20 @@ public final class Clients implements AutoCloseable {
                 new Remote(service, node, isHttp, codec(node), codecs, limits.responseBytesMax());
         return protocols
                 .client(remote)
-                .map(
-                        protocol -> {
-                            var nodeTransport =
-                                    isHttp
-                                            ? connections(service, node, protocol)
-                                            : new MessageTransport(
-                                                    service,
-                                                    protocols.transport(transport),
-                                                    node.address(),
-                                                    ticker);
-                            return peer(
-                                    node,
-                                    new ProtocolClient(protocol, nodeTransport, ticker),
-                                    nodeTransport);
-                        });
+                .map(protocol -> {
+                    var nodeTransport =
+                            isHttp
+                                    ? connections(service, node, protocol)
+                                    : new MessageTransport(
+                                            service,
+                                            protocols.transport(transport),
+                                            node.address(),
+                                            ticker);
+                    return peer(
+                            node,
+                            new ProtocolClient(protocol, nodeTransport, ticker),
+                            nodeTransport);
+                });
     }
 
     private Peer peer(Node node, Client client, NodeTransport transport) {

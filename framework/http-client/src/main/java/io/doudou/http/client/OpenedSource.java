@@ -77,10 +77,8 @@ final class OpenedSource<T> implements Source<T> {
     private void reopen() {
         var failed = current;
         current =
-                scope.call(
-                        () ->
-                                ScopedValue.where(HAS_LATE_HEADERS, new AtomicBoolean())
-                                        .call(call::get));
+                scope.call(() ->
+                        ScopedValue.where(HAS_LATE_HEADERS, new AtomicBoolean()).call(call::get));
         failed.close();
         if (closed) {
             current.close();

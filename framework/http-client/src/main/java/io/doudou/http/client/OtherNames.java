@@ -50,10 +50,8 @@ final class OtherNames {
             await(begun, Math.min(WAIT_MAX.toNanos(), limit.leftNanos(ticker.nanos()) / 2));
         }
         return others.stream()
-                .filter(
-                        each ->
-                                each.endpoints().stream()
-                                        .anyMatch(it -> it.name().equals(procedure)))
+                .filter(each ->
+                        each.endpoints().stream().anyMatch(it -> it.name().equals(procedure)))
                 .limit(SHOWN_MAX)
                 .map(OtherNames::describe)
                 .collect(Collectors.joining(" and "));

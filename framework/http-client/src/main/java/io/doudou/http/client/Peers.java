@@ -240,10 +240,9 @@ final class Peers implements AutoCloseable {
 
     private long countAdmitted(List<Service> versions) {
         return versions.stream()
-                .flatMap(
-                        version ->
-                                version.nodes().stream()
-                                        .filter(node -> selection.filter().admits(version, node)))
+                .flatMap(version ->
+                        version.nodes().stream()
+                                .filter(node -> selection.filter().admits(version, node)))
                 .count();
     }
 

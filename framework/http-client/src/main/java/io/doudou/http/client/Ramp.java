@@ -88,9 +88,8 @@ final class Ramp {
         /** The window grows up to twice the load that the node has shown it can take. */
         void prompt() {
             promptInARow.incrementAndGet();
-            window.updateAndGet(
-                    before ->
-                            before < 2 * concurrency ? Math.max(before, concurrency) + 1 : before);
+            window.updateAndGet(before ->
+                    before < 2 * concurrency ? Math.max(before, concurrency) + 1 : before);
         }
 
         void late() {

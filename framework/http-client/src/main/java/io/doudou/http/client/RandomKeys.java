@@ -86,14 +86,10 @@ public final class RandomKeys {
     /** The generated client, and the lines that have called it. */
     private static String place() {
         return StackWalker.getInstance()
-                .walk(
-                        frames ->
-                                frames.filter(
-                                                it ->
-                                                        !it.getClassName()
-                                                                .matches("(io\\.doudou|java)\\..*"))
-                                        .limit(FRAMES_MAX)
-                                        .map(Object::toString)
-                                        .collect(Collectors.joining(", from ")));
+                .walk(frames ->
+                        frames.filter(it -> !it.getClassName().matches("(io\\.doudou|java)\\..*"))
+                                .limit(FRAMES_MAX)
+                                .map(Object::toString)
+                                .collect(Collectors.joining(", from ")));
     }
 }

@@ -118,10 +118,8 @@ final class RetryStep {
         var isUndone = verdict == Verdict.SHED && !(call.request().content() instanceof Multipart);
         var attempt = new RetryRules.Failed(failed.failure(), call.isSafeToRepeat() || isUndone);
         return rules.pause(call.retries(), attempt, failed.retryAfter(), hasOther)
-                .filter(
-                        wait ->
-                                hasTime(call, wait)
-                                        && (hasOther || verdict != Verdict.NO_CONNECTION))
+                .filter(wait ->
+                        hasTime(call, wait) && (hasOther || verdict != Verdict.NO_CONNECTION))
                 .filter(_ -> (hasOther && verdict.isFailover()) || budget.spend());
     }
 

@@ -320,10 +320,8 @@ public final class TypedClient implements ServiceClient {
             Call call, Outgoing request, NodeResponse response, JsonCodec<T> codec) {
         boolean isKnownType =
                 call.expected()
-                        .filter(
-                                each ->
-                                        new RemoteResponse(request, each, response)
-                                                .isOfAcceptedType())
+                        .filter(each ->
+                                new RemoteResponse(request, each, response).isOfAcceptedType())
                         .isPresent();
         return ResponseReader.items(
                 response,

@@ -122,12 +122,11 @@ final class Http1ClientConnection extends ChannelInboundHandlerAdapter
             out.writeBytes(bytes);
         }
         channel.writeAndFlush(out)
-                .addListener(
-                        written -> {
-                            if (written.isSuccess()) {
-                                sent.run();
-                            }
-                        });
+                .addListener(written -> {
+                    if (written.isSuccess()) {
+                        sent.run();
+                    }
+                });
     }
 
     @Override

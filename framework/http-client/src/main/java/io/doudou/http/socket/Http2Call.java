@@ -114,12 +114,11 @@ final class Http2Call extends ChannelInboundHandlerAdapter implements ExchangeCo
     public void sendContent(byte[] bytes, boolean isLast, Runnable sent) {
         channel()
                 .writeAndFlush(new DefaultHttp2DataFrame(Unpooled.wrappedBuffer(bytes), isLast))
-                .addListener(
-                        written -> {
-                            if (written.isSuccess()) {
-                                sent.run();
-                            }
-                        });
+                .addListener(written -> {
+                    if (written.isSuccess()) {
+                        sent.run();
+                    }
+                });
     }
 
     /** While nothing is read, the window stays closed (RFC 9113, 5.2). */

@@ -206,10 +206,8 @@ class DifferentNodesTest extends RegisteredNodesTest {
             String name, String version, Map<String, String> metadata, String... methods) {
         var endpoints =
                 Stream.of(methods)
-                        .map(
-                                each ->
-                                        new Endpoint(
-                                                "Users." + each, Shape.NONE, Shape.NONE, Map.of()))
+                        .map(each ->
+                                new Endpoint("Users." + each, Shape.NONE, Shape.NONE, Map.of()))
                         .toList();
         var node = new Node(name, node(name).address(), metadata);
         registry.register(new Service("usersvc", version, Map.of(), endpoints, List.of(node)));

@@ -29,12 +29,11 @@ class HostileNodeTest extends RawNodeTest {
 
     /** The failure of a call to a node that sends this and keeps the connection open. */
     private ServiceException failure(String bytes) throws IOException {
-        startNode(
-                connection -> {
-                    connection.request();
-                    connection.send(bytes.getBytes(StandardCharsets.ISO_8859_1));
-                    connection.in().readAllBytes();
-                });
+        startNode(connection -> {
+            connection.request();
+            connection.send(bytes.getBytes(StandardCharsets.ISO_8859_1));
+            connection.in().readAllBytes();
+        });
         var failure = failure();
         assertThat(openConnections()).isZero();
         node.close();
@@ -132,12 +131,11 @@ class HostileNodeTest extends RawNodeTest {
     @Test
     void aChunkBombEndsAtTheLimit() throws Exception {
         var stopped = new CountDownLatch(1);
-        startNode(
-                connection -> {
-                    connection.request();
-                    connection.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
-                    connection.sendUntilClosed("1\r\nx\r\n".repeat(1000), stopped);
-                });
+        startNode(connection -> {
+            connection.request();
+            connection.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
+            connection.sendUntilClosed("1\r\nx\r\n".repeat(1000), stopped);
+        });
         assertThat(failure())
                 .isInstanceOf(Malformed.class)
                 .hasMessageContaining("larger than 65536 bytes");
@@ -148,18 +146,17 @@ class HostileNodeTest extends RawNodeTest {
     void aResponseThatTricklesEndsWithTheLimitOfTheCall() throws Exception {
         var begun = new CountDownLatch(1);
         var closed = new CountDownLatch(1);
-        startNode(
-                connection -> {
-                    connection.request();
-                    try {
-                        connection.send("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nx");
-                        begun.countDown();
-                        assertThat(connection.in().read()).isEqualTo(-1);
-                    } catch (SocketException reset) {
-                        // The client has closed the connection before it read these bytes.
-                    }
-                    closed.countDown();
-                });
+        startNode(connection -> {
+            connection.request();
+            try {
+                connection.send("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nx");
+                begun.countDown();
+                assertThat(connection.in().read()).isEqualTo(-1);
+            } catch (SocketException reset) {
+                // The client has closed the connection before it read these bytes.
+            }
+            closed.countDown();
+        });
         assertThat(failureAtLimit(begun, false))
                 .isInstanceOf(Unknown.class)
                 .hasMessageContaining("the limit has passed");
@@ -179,19 +176,18 @@ class HostileNodeTest extends RawNodeTest {
     void aResponseBeforeItsRequestIsNotAccepted() throws Exception {
         var requested = new CountDownLatch(1);
         var maySendEarly = new CountDownLatch(1);
-        startNode(
-                connection -> {
-                    connection.request();
-                    if (requested.getCount() == 0) {
-                        connection.send(RawNode.ok("2"));
-                        return;
-                    }
-                    connection.send(RawNode.ok("1"));
-                    requested.countDown();
-                    maySendEarly.await();
-                    connection.send(RawNode.ok("early"));
-                    connection.in().readAllBytes();
-                });
+        startNode(connection -> {
+            connection.request();
+            if (requested.getCount() == 0) {
+                connection.send(RawNode.ok("2"));
+                return;
+            }
+            connection.send(RawNode.ok("1"));
+            requested.countDown();
+            maySendEarly.await();
+            connection.send(RawNode.ok("early"));
+            connection.in().readAllBytes();
+        });
         assertThat(get()).isEqualTo("1");
         var lost = new CountDownLatch(1);
         ConnectionInternals.whenSpent(client, longLimit().endNanos(), lost::countDown);

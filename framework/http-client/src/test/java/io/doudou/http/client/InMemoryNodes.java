@@ -39,12 +39,11 @@ final class InMemoryNodes implements AutoCloseable {
         var all =
                 weights.keySet().stream()
                         .sorted()
-                        .map(
-                                name ->
-                                        new Node(
-                                                name,
-                                                name + ":1",
-                                                Map.of("weight", "" + weights.get(name))));
+                        .map(name ->
+                                new Node(
+                                        name,
+                                        name + ":1",
+                                        Map.of("weight", "" + weights.get(name))));
         registry.register(Service.of("usersvc", all.toList()));
         var joined = Selection.among((_, node) -> members.contains(node.id()));
         peers =

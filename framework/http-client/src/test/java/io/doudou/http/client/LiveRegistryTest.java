@@ -36,14 +36,13 @@ class LiveRegistryTest extends RegisteredNodesTest {
     }
 
     private void awaitResponses(String method, String... names) {
-        eventually(
-                () -> {
-                    var responders = new TreeSet<String>();
-                    for (int i = 0; i < 2 * names.length + 2; i++) {
-                        responders.add(call(method));
-                    }
-                    return responders.equals(Set.of(names));
-                });
+        eventually(() -> {
+            var responders = new TreeSet<String>();
+            for (int i = 0; i < 2 * names.length + 2; i++) {
+                responders.add(call(method));
+            }
+            return responders.equals(Set.of(names));
+        });
     }
 
     @Test
@@ -112,13 +111,12 @@ class LiveRegistryTest extends RegisteredNodesTest {
         var left = new CountDownLatch(calls / 2);
         join(
                 "b",
-                new RawNode(
-                        connection -> {
-                            connection.request();
-                            left.countDown();
-                            // Sends no response; the connection ends with the node.
-                            left.await();
-                        }));
+                new RawNode(connection -> {
+                    connection.request();
+                    left.countDown();
+                    // Sends no response; the connection ends with the node.
+                    left.await();
+                }));
         var responses = new ArrayList<Future<String>>();
         for (int i = 0; i < calls; i++) {
             responses.add(threads.submit(() -> call("GET")));
@@ -138,20 +136,18 @@ class LiveRegistryTest extends RegisteredNodesTest {
         var arrived = new Semaphore(0);
         join(
                 "b",
-                new RawNode(
-                        connection -> {
-                            connection.request();
-                            requested.countDown();
-                            arrived.release();
-                            released.await();
-                        }));
+                new RawNode(connection -> {
+                    connection.request();
+                    requested.countDown();
+                    arrived.release();
+                    released.await();
+                }));
         // One by one: while both nodes have no free connection, a call may wait for either.
         for (int i = 0; i < 100 * connections && requested.getCount() > 0; i++) {
-            threads.execute(
-                    () -> {
-                        call("GET");
-                        arrived.release();
-                    });
+            threads.execute(() -> {
+                call("GET");
+                arrived.release();
+            });
             arrived.acquire();
         }
         assertThat(requested.getCount()).isZero();

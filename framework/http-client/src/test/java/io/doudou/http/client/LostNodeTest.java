@@ -49,15 +49,14 @@ class LostNodeTest extends RegisteredNodesTest {
 
     /** A node that receives requests and never responds. */
     private RawNode stopped(Semaphore requested) throws IOException {
-        return RawNode.withProbes(
-                connection -> {
-                    if (connection.request().requestLine().contains("/user")) {
-                        requested.release();
-                    } else {
-                        probed.release();
-                    }
-                    connection.in().readAllBytes();
-                });
+        return RawNode.withProbes(connection -> {
+            if (connection.request().requestLine().contains("/user")) {
+                requested.release();
+            } else {
+                probed.release();
+            }
+            connection.in().readAllBytes();
+        });
     }
 
     /** Moves the clock until the stopped node is probed, and then until the probe has failed. */
@@ -81,10 +80,9 @@ class LostNodeTest extends RegisteredNodesTest {
         for (int i = 0; i < 50; i++) {
             calls.add(threads.submit(() -> call("GET")));
         }
-        eventually(
-                () ->
-                        calls.stream().filter(Future::isDone).count() + requested.availablePermits()
-                                == calls.size());
+        eventually(() ->
+                calls.stream().filter(Future::isDone).count() + requested.availablePermits()
+                        == calls.size());
         letProbeFail();
         for (var call : calls) {
             assertThat(call.get()).isEqualTo("b");
@@ -103,16 +101,15 @@ class LostNodeTest extends RegisteredNodesTest {
         var probe = new CountDownLatch(1);
         join(
                 "slow",
-                RawNode.withProbes(
-                        connection -> {
-                            if (connection.request().requestLine().startsWith("OPTIONS * ")) {
-                                probe.countDown();
-                            } else {
-                                requested.countDown();
-                                probe.await();
-                            }
-                            connection.send(RawNode.ok("slow"));
-                        }));
+                RawNode.withProbes(connection -> {
+                    if (connection.request().requestLine().startsWith("OPTIONS * ")) {
+                        probe.countDown();
+                    } else {
+                        requested.countDown();
+                        probe.await();
+                    }
+                    connection.send(RawNode.ok("slow"));
+                }));
         clients.client("usersvc");
         var call = threads.submit(() -> call("GET"));
         requested.await();
@@ -148,13 +145,12 @@ class LostNodeTest extends RegisteredNodesTest {
         var refuted = new CountDownLatch(1);
         join(
                 "a",
-                new RawNode(
-                        connection -> {
-                            connection.request();
-                            requested.release();
-                            refuted.await();
-                            connection.send(RawNode.ok("a"));
-                        }));
+                new RawNode(connection -> {
+                    connection.request();
+                    requested.release();
+                    refuted.await();
+                    connection.send(RawNode.ok("a"));
+                }));
         var post = threads.submit(() -> call("POST"));
         var get = threads.submit(() -> call("GET"));
         requested.acquire(2);
@@ -209,12 +205,11 @@ class LostNodeTest extends RegisteredNodesTest {
         var go = new CountDownLatch(1);
         join(
                 "a",
-                new RawNode(
-                        connection -> {
-                            connection.request();
-                            connection.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nfour");
-                            go.await();
-                        }));
+                new RawNode(connection -> {
+                    connection.request();
+                    connection.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nfour");
+                    go.await();
+                }));
         var request = Call.of("GetFile", "GET", "/file").outgoing();
         var response = clients.client("usersvc").send(request, longLimit(), Shape.STREAM);
         try (var stream = ((NodeResponse.Flow) response.content()).stream()) {

@@ -48,10 +48,8 @@ class MessageTransportTest {
 
     private static Throwable failure(MessageTransport nodeTransport) {
         var failure =
-                catchThrowable(
-                        () ->
-                                nodeTransport.send(
-                                        "Greet", Message.of("John"), NodeClients.longLimit()));
+                catchThrowable(() ->
+                        nodeTransport.send("Greet", Message.of("John"), NodeClients.longLimit()));
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
         return failure;
     }

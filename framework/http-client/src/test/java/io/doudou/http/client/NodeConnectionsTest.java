@@ -70,22 +70,20 @@ class NodeConnectionsTest extends RawNodeTest {
                         + "Connection: close\r\n"
                         + "Content-Length: 0\r\n"
                         + "Retry-After: 0\r\n\r\n";
-        startNode(
-                connection -> {
-                    connection.request();
-                    connection.send(node.connections() == 1 ? unread : RawNode.ok("1"));
-                });
+        startNode(connection -> {
+            connection.request();
+            connection.send(node.connections() == 1 ? unread : RawNode.ok("1"));
+        });
         assertThat(body(post())).isEqualTo("1");
         assertThat(node.connections()).isEqualTo(2);
     }
 
     @Test
     void aStreamThatWasNotSentIsWholeForTheNextAttempt() throws Exception {
-        startNode(
-                connection -> {
-                    connection.headerLines();
-                    connection.send(RawNode.ok(String.join(" ", connection.headerLines())));
-                });
+        startNode(connection -> {
+            connection.headerLines();
+            connection.send(RawNode.ok(String.join(" ", connection.headerLines())));
+        });
         // Unlike a plain array stream, it cannot be read once it is closed.
         var content = new BufferedInputStream(new ByteArrayInputStream(new byte[] {'h', 'i'}));
         var request = Call.of("Save", "POST", "/save").content("text/plain", content).outgoing();
@@ -236,13 +234,12 @@ class NodeConnectionsTest extends RawNodeTest {
     void aTimeoutClosesTheConnection() throws Exception {
         var requested = new CountDownLatch(1);
         var closed = new CountDownLatch(1);
-        startNode(
-                connection -> {
-                    connection.request();
-                    requested.countDown();
-                    assertThat(connection.in().read()).isEqualTo(-1);
-                    closed.countDown();
-                });
+        startNode(connection -> {
+            connection.request();
+            requested.countDown();
+            assertThat(connection.in().read()).isEqualTo(-1);
+            closed.countDown();
+        });
         assertThat(failureAtLimit(requested, false))
                 .isInstanceOf(Unknown.class)
                 .hasMessageContaining("the limit has passed");
@@ -271,14 +268,13 @@ class NodeConnectionsTest extends RawNodeTest {
     void callsWaitWhenAllConnectionsAreInUse() throws Exception {
         var held = new CountDownLatch(2);
         var go = new CountDownLatch(1);
-        startNode(
-                connection -> {
-                    while (connection.request() != null) {
-                        held.countDown();
-                        go.await();
-                        connection.send(RawNode.ok("1"));
-                    }
-                });
+        startNode(connection -> {
+            while (connection.request() != null) {
+                held.countDown();
+                go.await();
+                connection.send(RawNode.ok("1"));
+            }
+        });
         var responses = new LinkedBlockingQueue<String>();
         for (int i = 0; i < 8; i++) {
             Thread.ofVirtual().start(() -> responses.add(get()));
@@ -365,12 +361,11 @@ class NodeConnectionsTest extends RawNodeTest {
 
     @Test
     void anUploadThatIsRefusedEarlyStopsAndTheRefusalIsSeen() throws IOException {
-        startNode(
-                connection -> {
-                    connection.headerLines();
-                    connection.send(RawNode.response("413 Too Large", "text/plain", "no"));
-                    connection.in().readAllBytes();
-                });
+        startNode(connection -> {
+            connection.headerLines();
+            connection.send(RawNode.response("413 Too Large", "text/plain", "no"));
+            connection.in().readAllBytes();
+        });
         var response = upload(new Zeros(1L << 40));
         assertThat(response.status()).isEqualTo(413);
         assertThat(body(response)).isEqualTo("no");
@@ -397,14 +392,13 @@ class NodeConnectionsTest extends RawNodeTest {
     @Test
     void aStreamedResponseIsReadAsItArrivesAndGivesTheConnectionBack() throws Exception {
         var first = new CountDownLatch(1);
-        startNode(
-                connection -> {
-                    while (connection.request() != null) {
-                        connection.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nfour");
-                        first.await();
-                        connection.send("more");
-                    }
-                });
+        startNode(connection -> {
+            while (connection.request() != null) {
+                connection.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nfour");
+                first.await();
+                connection.send("more");
+            }
+        });
         for (int i = 0; i < 2; i++) {
             try (var stream = stream()) {
                 assertThat(stream.readNBytes(4)).asString().isEqualTo("four");
@@ -418,12 +412,11 @@ class NodeConnectionsTest extends RawNodeTest {
     @Test
     void closingAStreamEarlyTellsTheNodeToStop() throws Exception {
         var stopped = new CountDownLatch(1);
-        startNode(
-                connection -> {
-                    connection.request();
-                    connection.send("HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\n");
-                    connection.sendUntilClosed("0".repeat(8192), stopped);
-                });
+        startNode(connection -> {
+            connection.request();
+            connection.send("HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\n");
+            connection.sendUntilClosed("0".repeat(8192), stopped);
+        });
         try (var stream = stream()) {
             assertThat(stream.read()).isEqualTo('0');
         }
@@ -445,12 +438,11 @@ class NodeConnectionsTest extends RawNodeTest {
     @Test
     void aConnectionThatTheNodeClosedMeanwhileIsForgotten() throws Exception {
         var close = new CountDownLatch(1);
-        startNode(
-                connection -> {
-                    connection.request();
-                    connection.send(RawNode.ok("1"));
-                    close.await();
-                });
+        startNode(connection -> {
+            connection.request();
+            connection.send(RawNode.ok("1"));
+            close.await();
+        });
         send();
         var forgotten = new CountDownLatch(1);
         ConnectionInternals.whenSpent(client, longLimit().endNanos(), forgotten::countDown);
@@ -462,13 +454,12 @@ class NodeConnectionsTest extends RawNodeTest {
     @Test
     void idleConnectionsAreClosed() throws Exception {
         var closed = new CountDownLatch(1);
-        startNode(
-                connection -> {
-                    while (connection.request() != null) {
-                        connection.send(RawNode.ok("1"));
-                    }
-                    closed.countDown();
-                });
+        startNode(connection -> {
+            while (connection.request() != null) {
+                connection.send(RawNode.ok("1"));
+            }
+            closed.countDown();
+        });
         send();
         ConnectionInternals.closeIdle(client, TICKER.nanos() + 1);
         assertThat(closed.await(10, TimeUnit.SECONDS)).isTrue();

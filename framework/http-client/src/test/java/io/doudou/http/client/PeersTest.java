@@ -129,11 +129,10 @@ class PeersTest {
         ticker.awaitSleepers(1);
         assertThat(workers.statuses().getFirst().failingSince()).isPresent();
         leave("broken");
-        eventually(
-                () -> {
-                    ticker.advance(Duration.ofSeconds(1));
-                    return workers.statuses().getFirst().failingSince().isEmpty();
-                });
+        eventually(() -> {
+            ticker.advance(Duration.ofSeconds(1));
+            return workers.statuses().getFirst().failingSince().isEmpty();
+        });
     }
 
     @Test

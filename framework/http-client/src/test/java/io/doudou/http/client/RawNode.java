@@ -82,34 +82,29 @@ public final class RawNode implements AutoCloseable {
     /** A node that passes every request to the test, and then answers it with the same bytes. */
     public static RawNode responding(String response, Consumer<ReceivedRequest> onRequest)
             throws IOException {
-        return new RawNode(
-                connection -> {
-                    for (var next = connection.request();
-                            next != null;
-                            next = connection.request()) {
-                        onRequest.accept(next);
-                        connection.send(response);
-                    }
-                });
+        return new RawNode(connection -> {
+            for (var next = connection.request(); next != null; next = connection.request()) {
+                onRequest.accept(next);
+                connection.send(response);
+            }
+        });
     }
 
     /** A node that answers the first request of each connection, and closes it. */
     public static RawNode respondingOnce(String response) throws IOException {
-        return new RawNode(
-                connection -> {
-                    connection.request();
-                    connection.send(response);
-                });
+        return new RawNode(connection -> {
+            connection.request();
+            connection.send(response);
+        });
     }
 
     /** Receives requests, reports them, and sends no response. */
     public static RawNode silent(CountDownLatch requested) throws IOException {
-        return withProbes(
-                connection -> {
-                    connection.request();
-                    requested.countDown();
-                    connection.in().readAllBytes();
-                });
+        return withProbes(connection -> {
+            connection.request();
+            requested.countDown();
+            connection.in().readAllBytes();
+        });
     }
 
     public static String ok(String body) {

@@ -118,13 +118,12 @@ class ResponseReaderTest {
 
     @Test
     void aCallerWithoutFreeMemoryDoesNotReportItsNodeAsBusy() {
-        assertThatThrownBy(
-                        () ->
-                                ResponseReader.charged(
-                                        "Get",
-                                        () -> {
-                                            throw DecodingBudget.busy();
-                                        }))
+        assertThatThrownBy(() ->
+                        ResponseReader.charged(
+                                "Get",
+                                () -> {
+                                    throw DecodingBudget.busy();
+                                }))
                 .isInstanceOf(Unknown.class);
     }
 

@@ -81,13 +81,11 @@ class TraceStartTest {
             var arguments = new ArrayList<>(List.of(flags));
             arguments.add("--stock=" + node.address());
             try (var services = RemoteServices.from(arguments.toArray(String[]::new))) {
-                headers.forEach(
-                        (name, value) ->
-                                services.filter(
-                                        (attempt, next) -> {
-                                            attempt.header(name, value);
-                                            next.run();
-                                        }));
+                headers.forEach((name, value) ->
+                        services.filter((attempt, next) -> {
+                            attempt.header(name, value);
+                            next.run();
+                        }));
                 var stock = services.client("stock");
                 for (var id : requestIds) {
                     CallScope.named(id).call(() -> stock.reply(Call.of("Get", "GET", "/")));

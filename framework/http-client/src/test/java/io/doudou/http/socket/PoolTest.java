@@ -123,16 +123,15 @@ class PoolTest {
         var got = new LinkedBlockingQueue<String>();
         var thread =
                 Thread.ofPlatform()
-                        .start(
-                                () -> {
-                                    try {
-                                        got.add(pool.acquire(LATER).connection());
-                                    } catch (Unreachable closed) {
-                                        got.add(closed.getMessage());
-                                    } catch (InterruptedException interrupted) {
-                                        got.add("interrupted");
-                                    }
-                                });
+                        .start(() -> {
+                            try {
+                                got.add(pool.acquire(LATER).connection());
+                            } catch (Unreachable closed) {
+                                got.add(closed.getMessage());
+                            } catch (InterruptedException interrupted) {
+                                got.add("interrupted");
+                            }
+                        });
         eventually(() -> thread.getState() == Thread.State.TIMED_WAITING);
         return got;
     }

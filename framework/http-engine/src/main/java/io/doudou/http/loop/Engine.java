@@ -127,13 +127,12 @@ public final class Engine implements AutoCloseable {
         @Override
         public Thread newThread(Runnable loop) {
             var thread =
-                    super.newThread(
-                            () -> {
-                                loop.run();
-                                if (!closing) {
-                                    throw new LoopEnded();
-                                }
-                            });
+                    super.newThread(() -> {
+                        loop.run();
+                        if (!closing) {
+                            throw new LoopEnded();
+                        }
+                    });
             thread.setContextClassLoader(loader);
             return thread;
         }

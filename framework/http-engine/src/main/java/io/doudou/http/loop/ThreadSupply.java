@@ -67,13 +67,12 @@ final class ThreadSupply {
         if (!free.tryAcquire()) {
             return null;
         }
-        return PLATFORM_THREADS.newThread(
-                () -> {
-                    try {
-                        handler.run();
-                    } finally {
-                        free.release();
-                    }
-                });
+        return PLATFORM_THREADS.newThread(() -> {
+            try {
+                handler.run();
+            } finally {
+                free.release();
+            }
+        });
     }
 }

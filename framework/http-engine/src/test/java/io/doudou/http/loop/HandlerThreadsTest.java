@@ -75,11 +75,10 @@ class HandlerThreadsTest {
 
     @Test
     void theEndCallbackRunsAfterAHandlerFails() throws Exception {
-        start(
-                () -> {
-                    Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {});
-                    throw new IllegalStateException("meant");
-                });
+        start(() -> {
+            Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {});
+            throw new IllegalStateException("meant");
+        });
         loop.turns(2);
         assertThat(events).containsExactly("after");
     }
@@ -88,14 +87,13 @@ class HandlerThreadsTest {
     void aWaitingHandlerCanBeInterrupted() throws Exception {
         var never = new CountDownLatch(1);
         var waiting =
-                start(
-                        () -> {
-                            try {
-                                never.await();
-                            } catch (InterruptedException expected) {
-                                events.add("interrupted");
-                            }
-                        });
+                start(() -> {
+                    try {
+                        never.await();
+                    } catch (InterruptedException expected) {
+                        events.add("interrupted");
+                    }
+                });
         loop.turns(1);
         waiting.interrupt();
         loop.turns(1);

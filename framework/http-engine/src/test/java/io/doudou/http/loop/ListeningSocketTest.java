@@ -41,12 +41,11 @@ class ListeningSocketTest {
                     bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                             .sync()
                             .channel();
-            loop.submit(
-                    () -> {
-                        busy.countDown();
-                        go.await();
-                        return true;
-                    });
+            loop.submit(() -> {
+                busy.countDown();
+                go.await();
+                return true;
+            });
             busy.await();
             var address = (InetSocketAddress) port.localAddress();
             try (var client = new Socket(address.getAddress(), address.getPort())) {

@@ -96,11 +96,10 @@ class ProcessorQueueTest {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             start(silent::accept);
             var second = sleeping();
-            eventually(
-                    () -> {
-                        all.review();
-                        return second.hasBegun;
-                    });
+            eventually(() -> {
+                all.review();
+                return second.hasBegun;
+            });
         }
     }
 
@@ -129,11 +128,10 @@ class ProcessorQueueTest {
 
     private Handler sleeping() {
         var handler =
-                start(
-                        () -> {
-                            new CountDownLatch(1).await();
-                            return null;
-                        });
+                start(() -> {
+                    new CountDownLatch(1).await();
+                    return null;
+                });
         eventually(handler::isParked);
         return handler;
     }

@@ -25,12 +25,8 @@ class SchedulerLoadTest {
             looks++;
             load.look(
                     LongStream.range(0, carriers)
-                            .mapToObj(
-                                    id ->
-                                            new Carrier(
-                                                    id,
-                                                    guest.applyAsLong(id),
-                                                    looks * millis * MILLI))
+                            .mapToObj(id ->
+                                    new Carrier(id, guest.applyAsLong(id), looks * millis * MILLI))
                             .toList(),
                     looks * 20 * MILLI);
         }
@@ -80,21 +76,16 @@ class SchedulerLoadTest {
     @Test
     void theJdkShowsWhichVirtualThreadACarrierRuns() {
         var thread =
-                Thread.startVirtualThread(
-                        () -> {
-                            while (!isOver) {
-                                Thread.onSpinWait();
-                            }
-                        });
+                Thread.startVirtualThread(() -> {
+                    while (!isOver) {
+                        Thread.onSpinWait();
+                    }
+                });
         try {
             var jdk = new SchedulerLooks();
-            eventually(
-                    () ->
-                            jdk.look().stream()
-                                    .anyMatch(
-                                            it ->
-                                                    it.guest() == thread.threadId()
-                                                            && it.nanos() > 0));
+            eventually(() ->
+                    jdk.look().stream()
+                            .anyMatch(it -> it.guest() == thread.threadId() && it.nanos() > 0));
         } finally {
             isOver = true;
         }

@@ -144,15 +144,14 @@ public final class AbandonedMethods {
                 return;
             }
             hasWarned = true;
-            scope.call(
-                    () -> {
-                        LOG.log(
-                                Level.WARNING,
-                                "{0} is interrupted, because {1}; its work may be half done",
-                                describe(route),
-                                reason);
-                        return this;
-                    });
+            scope.call(() -> {
+                LOG.log(
+                        Level.WARNING,
+                        "{0} is interrupted, because {1}; its work may be half done",
+                        describe(route),
+                        reason);
+                return this;
+            });
         }
 
         /** Called when the method has returned, and is no longer protected. */

@@ -55,18 +55,12 @@ record CallerTenants(String claim, String role, boolean isActorSent) {
             throw TenantCheck.denied();
         }
         var tenant =
-                own.or(
-                                () ->
-                                        chosen.filter(
-                                                _ ->
-                                                        access.equals(Access.ANYONE)
-                                                                || outer.caller()
-                                                                        .equals(Caller.PROGRAM)
-                                                                || outer.caller()
-                                                                        .tenant()
-                                                                        .equals(chosen)
-                                                                || isProgram(
-                                                                        caller, request, services)))
+                own.or(() ->
+                                chosen.filter(_ ->
+                                        access.equals(Access.ANYONE)
+                                                || outer.caller().equals(Caller.PROGRAM)
+                                                || outer.caller().tenant().equals(chosen)
+                                                || isProgram(caller, request, services)))
                         .or(() -> sent.filter(_ -> isProgram(caller, request, services)));
         var scope = outer.with(caller);
         return Attribution.of(scope)

@@ -194,15 +194,14 @@ public record FaultResponses(
             return;
         }
         Thread.ofVirtual()
-                .start(
-                        () -> {
-                            var response = refusal(failure, path, requestId);
-                            try {
-                                loop.execute(() -> send.accept(response));
-                            } catch (RejectedExecutionException ended) {
-                                LOG.log(Level.DEBUG, "the server has ended before " + requestId);
-                            }
-                        });
+                .start(() -> {
+                    var response = refusal(failure, path, requestId);
+                    try {
+                        loop.execute(() -> send.accept(response));
+                    } catch (RejectedExecutionException ended) {
+                        LOG.log(Level.DEBUG, "the server has ended before " + requestId);
+                    }
+                });
     }
 
     /** Replaces the body by one in the format of the service; keeps the other headers. */

@@ -102,11 +102,10 @@ public final class Filters {
                 route,
                 builtIn.stream()
                         .filter(each -> !(each instanceof Ranges || each instanceof Compression))
-                        .map(
-                                each ->
-                                        each instanceof Scope scope && timeoutNanos.isPresent()
-                                                ? scope.within(timeoutNanos.getAsLong())
-                                                : each)
+                        .map(each ->
+                                each instanceof Scope scope && timeoutNanos.isPresent()
+                                        ? scope.within(timeoutNanos.getAsLong())
+                                        : each)
                         .toList(),
                 withinOwn(route, inner, innermost(route)));
     }
@@ -114,11 +113,10 @@ public final class Filters {
     private Handler withinOwn(Route route) {
         var inner =
                 around.innerOf(route).stream()
-                        .map(
-                                it ->
-                                        keepsRoutes
-                                                ? CheckedFilter.of(it, route)
-                                                : CheckedFilter.lenient(it, route))
+                        .map(it ->
+                                keepsRoutes
+                                        ? CheckedFilter.of(it, route)
+                                        : CheckedFilter.lenient(it, route))
                         .toList();
         return withinOwn(route, inner, holdingArguments(route, innermost(route)));
     }
@@ -258,10 +256,8 @@ public final class Filters {
         var routeFaults = faults(route);
         return around.tracing()
                 .apply(route)
-                .<Handler>map(
-                        recorder ->
-                                new TracedHandler(
-                                        recorder, root, route, handler, routeFaults, instance))
+                .<Handler>map(recorder ->
+                        new TracedHandler(recorder, root, route, handler, routeFaults, instance))
                 .orElseGet(() -> catchingFailures(handler, routeFaults, instance));
     }
 

@@ -170,10 +170,8 @@ public final class MethodCompletion {
         return Thread.currentThread().isInterrupted()
                 || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                         .limit(CAUSES_MAX)
-                        .anyMatch(
-                                it ->
-                                        it instanceof Cancelled
-                                                || it instanceof InterruptedException);
+                        .anyMatch(it ->
+                                it instanceof Cancelled || it instanceof InterruptedException);
     }
 
     private static void warnOfCut(Route route) {

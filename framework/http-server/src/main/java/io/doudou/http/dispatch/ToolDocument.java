@@ -86,9 +86,7 @@ public final class ToolDocument {
     /** An incremental build may leave the document behind when the last mark is removed. */
     private static boolean isMarked(Class<?> contract, String name) {
         return Arrays.stream(contract.getMethods())
-                .anyMatch(
-                        method ->
-                                method.getName().equals(name)
-                                        && method.isAnnotationPresent(Tool.class));
+                .anyMatch(method ->
+                        method.getName().equals(name) && method.isAnnotationPresent(Tool.class));
     }
 }

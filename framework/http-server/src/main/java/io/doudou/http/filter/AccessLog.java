@@ -82,11 +82,10 @@ public record AccessLog(Ticker ticker, Set<String> secrets) implements Filter {
                             bytes,
                             nanos);
             scope(request, response)
-                    .call(
-                            () -> {
-                                LOG.log(Level.INFO, line.tabbed(), line);
-                                return line;
-                            });
+                    .call(() -> {
+                        LOG.log(Level.INFO, line.tabbed(), line);
+                        return line;
+                    });
         }
     }
 

@@ -52,10 +52,8 @@ public final class Ranges implements Filter {
                 && (request.method().equals("GET") || request.method().equals("HEAD"))
                 && response.headers()
                         .first("ETag")
-                        .filter(
-                                tag ->
-                                        TagList.contains(
-                                                request.headers().all("If-None-Match"), tag))
+                        .filter(tag ->
+                                TagList.contains(request.headers().all("If-None-Match"), tag))
                         .isPresent();
     }
 

@@ -32,12 +32,11 @@ public final class WritableProbe extends AbstractReferenceCounted implements Fil
         channel.pipeline()
                 .firstContext()
                 .writeAndFlush(probe)
-                .addListener(
-                        sent -> {
-                            if (sent.isSuccess()) {
-                                ready.run();
-                            }
-                        });
+                .addListener(sent -> {
+                    if (sent.isSuccess()) {
+                        ready.run();
+                    }
+                });
     }
 
     @Override

@@ -85,14 +85,13 @@ final class AdaptiveGate extends Gate {
 
     @Override
     void abandoned(Ticket ticket) {
-        submit(
-                () -> {
-                    if (ticket.episode != null) {
-                        ticket.episode.abandoned(ticket, nanos());
-                    } else if (episode == null && ticket.decision() == Ticket.Decision.ADMITTED) {
-                        weigh(ticket, nanos());
-                    }
-                });
+        submit(() -> {
+            if (ticket.episode != null) {
+                ticket.episode.abandoned(ticket, nanos());
+            } else if (episode == null && ticket.decision() == Ticket.Decision.ADMITTED) {
+                weigh(ticket, nanos());
+            }
+        });
     }
 
     private void weigh(Ticket wasted, long nowNanos) {
@@ -142,11 +141,10 @@ final class AdaptiveGate extends Gate {
 
     /** Makes a change, and then the decisions that are due. */
     private void submit(Runnable change) {
-        changes.execute(
-                () -> {
-                    change.run();
-                    advance(nanos());
-                });
+        changes.execute(() -> {
+            change.run();
+            advance(nanos());
+        });
     }
 
     private void advance(long nowNanos) {

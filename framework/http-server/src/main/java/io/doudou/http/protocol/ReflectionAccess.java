@@ -23,17 +23,16 @@ final class ReflectionAccess {
             return route.allowing(Access.LOGGED_IN);
         }
         var warning = new WarnOnce();
-        return route.with(
-                request -> {
-                    if (warning.isDue()) {
-                        System.getLogger(ReflectionAccess.class.getName())
-                                .log(
-                                        Level.WARNING,
-                                        "reflection describes all methods without authentication,"
-                                                + " which doudou.defaults 0.6.0 prevents; raise the"
-                                                + " defaults, or turn reflection off");
-                    }
-                    return route.handler().handle(request);
-                });
+        return route.with(request -> {
+            if (warning.isDue()) {
+                System.getLogger(ReflectionAccess.class.getName())
+                        .log(
+                                Level.WARNING,
+                                "reflection describes all methods without authentication,"
+                                        + " which doudou.defaults 0.6.0 prevents; raise the"
+                                        + " defaults, or turn reflection off");
+            }
+            return route.handler().handle(request);
+        });
     }
 }

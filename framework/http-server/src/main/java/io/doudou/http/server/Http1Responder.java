@@ -161,11 +161,10 @@ final class Http1Responder implements ExchangeConnection {
 
     @Override
     public void whenWritable(IntConsumer ready) {
-        output.whenWritable(
-                bytes -> {
-                    lifecycle.writeProgressed();
-                    ready.accept(bytes);
-                });
+        output.whenWritable(bytes -> {
+            lifecycle.writeProgressed();
+            ready.accept(bytes);
+        });
     }
 
     @Override

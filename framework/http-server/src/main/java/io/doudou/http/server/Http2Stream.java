@@ -386,13 +386,12 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
         memory.adjust(unsent);
         var content = Unpooled.wrappedBuffer(bytes, 0, count);
         write(new DefaultHttp2DataFrame(content, isEnd))
-                .addListener(
-                        done -> {
-                            unsent -= count;
-                            memory.adjust(unsent);
-                            sent.accept(count);
-                            notifyIfWritable();
-                        });
+                .addListener(done -> {
+                    unsent -= count;
+                    memory.adjust(unsent);
+                    sent.accept(count);
+                    notifyIfWritable();
+                });
     }
 
     private ChannelFuture write(Http2StreamFrame frame) {

@@ -41,11 +41,10 @@ final class Pump implements SwitchedConnection.Receiver {
         }
         budget.count(count);
         from.config().setAutoRead(false);
-        written.addListener(
-                done -> {
-                    budget.giveBack(count);
-                    sent(count);
-                });
+        written.addListener(done -> {
+            budget.giveBack(count);
+            sent(count);
+        });
     }
 
     private void sent(int count) {

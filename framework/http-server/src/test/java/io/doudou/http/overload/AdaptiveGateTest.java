@@ -235,11 +235,8 @@ class AdaptiveGateTest {
      * 200 clients come within two seconds; each polls again at once, and gives up after a second.
      */
     private static void poll(Simulation run, List<Call> clients, DoubleSupplier untilEvent) {
-        clients.replaceAll(
-                call ->
-                        call.result == Result.OPEN
-                                ? call
-                                : run.send(untilEvent.getAsDouble(), SECOND));
+        clients.replaceAll(call ->
+                call.result == Result.OPEN ? call : run.send(untilEvent.getAsDouble(), SECOND));
         if (clients.size() < 200 && run.now() % 10 == 0) {
             clients.add(run.send(0, SECOND));
         }

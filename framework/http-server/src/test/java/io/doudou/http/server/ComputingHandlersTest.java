@@ -104,14 +104,12 @@ class ComputingHandlersTest {
                         TestedThreads.few(0),
                         onGet("/compute", this::compute),
                         onGet("/quick", request -> Response.noContent()))) {
-            eventually(
-                    () -> {
-                        small.connect().sendGet("/compute");
-                        var status =
-                                small.connect().get("/quick", "X-Request-Timeout: 50").status();
-                        assertThat(status).isIn(204, 504, 503);
-                        return status == 503;
-                    });
+            eventually(() -> {
+                small.connect().sendGet("/compute");
+                var status = small.connect().get("/quick", "X-Request-Timeout: 50").status();
+                assertThat(status).isIn(204, 504, 503);
+                return status == 503;
+            });
             isOver = true;
             eventually(() -> small.connect().get("/quick").status() == 204);
         }

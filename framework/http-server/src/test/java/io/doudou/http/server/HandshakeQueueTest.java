@@ -35,11 +35,10 @@ class HandshakeQueueTest {
         assertThat(read).containsExactly("first");
         clock.advance(Duration.ofSeconds(3));
 
-        eventually(
-                () -> {
-                    loop.runScheduledPendingTasks();
-                    return read.size() == 3;
-                });
+        eventually(() -> {
+            loop.runScheduledPendingTasks();
+            return read.size() == 3;
+        });
 
         assertThat(read).containsExactly("first", "newer", "older");
     }
@@ -51,11 +50,10 @@ class HandshakeQueueTest {
         connect("newer");
         clock.advance(Duration.ofSeconds(3));
 
-        eventually(
-                () -> {
-                    loop.runScheduledPendingTasks();
-                    return read.size() == 3;
-                });
+        eventually(() -> {
+            loop.runScheduledPendingTasks();
+            return read.size() == 3;
+        });
 
         assertThat(read).containsExactly("first", "older", "newer");
     }

@@ -351,12 +351,11 @@ class HostileHttp1Test {
                 var slow = shortTimeout.connect()) {
             slow.send(POST + "Expect: 100-continue\r\nContent-Length: 1000000\r\n\r\n");
             assertThat(slow.readResponse().status()).isEqualTo(100);
-            eventually(
-                    () -> {
-                        slow.send("1");
-                        clock.advance(Duration.ofMillis(20));
-                        return slow.in().available() > 0;
-                    });
+            eventually(() -> {
+                slow.send("1");
+                clock.advance(Duration.ofMillis(20));
+                return slow.in().available() > 0;
+            });
             assertThat(slow.readResponse().status()).isEqualTo(408);
         }
     }

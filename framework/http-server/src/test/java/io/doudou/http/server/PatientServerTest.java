@@ -77,11 +77,10 @@ class PatientServerTest {
     }
 
     private void passTimeUntilLogged(String text) {
-        eventually(
-                () -> {
-                    clock.advance(Duration.ofSeconds(16));
-                    return !log.with(text).isEmpty();
-                });
+        eventually(() -> {
+            clock.advance(Duration.ofSeconds(16));
+            return !log.with(text).isEmpty();
+        });
     }
 
     @Test

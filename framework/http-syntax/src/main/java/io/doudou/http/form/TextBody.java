@@ -67,22 +67,19 @@ public final class TextBody {
 
     /** Names may have brackets: {@code category[id]=1}, {@code tags[0][name]=a}. */
     private static byte[] form(String mediaType, byte[] content) {
-        return Decoding.scope(
-                () -> {
-                    var fields = ContentCharset.decodeForm(mediaType, content);
-                    return DeepObjects.Tree.charged("form", use -> eachBracketed(fields, use))
-                            .object();
-                });
+        return Decoding.scope(() -> {
+            var fields = ContentCharset.decodeForm(mediaType, content);
+            return DeepObjects.Tree.charged("form", use -> eachBracketed(fields, use)).object();
+        });
     }
 
     private static void eachBracketed(QueryParameters fields, BiConsumer<String, String> use) {
-        fields.forEach(
-                (name, value) -> {
-                    int end = name.indexOf('[') < 0 ? name.length() : name.indexOf('[');
-                    if (end > 0) {
-                        var first = "form[" + name.substring(0, end) + "]";
-                        use.accept(first + name.substring(end), value);
-                    }
-                });
+        fields.forEach((name, value) -> {
+            int end = name.indexOf('[') < 0 ? name.length() : name.indexOf('[');
+            if (end > 0) {
+                var first = "form[" + name.substring(0, end) + "]";
+                use.accept(first + name.substring(end), value);
+            }
+        });
     }
 }

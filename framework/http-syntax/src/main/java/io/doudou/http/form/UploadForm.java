@@ -133,15 +133,13 @@ public final class UploadForm extends FilterInputStream {
 
     private Spool text(MultipartReader parts) throws IOException {
         var spool = new Spool("", "", limits.folder());
-        parts.read(
-                (bytes, from, count) -> {
-                    freeMemory(count);
-                    if (!hasMemory(count)) {
-                        throw new Fault(
-                                413, "multipart.text-too-large", "The text parts are too large.");
-                    }
-                    spool.keep(bytes, from, count);
-                });
+        parts.read((bytes, from, count) -> {
+            freeMemory(count);
+            if (!hasMemory(count)) {
+                throw new Fault(413, "multipart.text-too-large", "The text parts are too large.");
+            }
+            spool.keep(bytes, from, count);
+        });
         return spool;
     }
 
@@ -157,14 +155,13 @@ public final class UploadForm extends FilterInputStream {
 
     private void file(String name, Spool spool, MultipartReader parts) throws IOException {
         files.add(new File(name, spool));
-        parts.read(
-                (bytes, from, count) -> {
-                    if (!spool.isOnDisk() && hasMemory(count)) {
-                        spool.keep(bytes, from, count);
-                    } else {
-                        store(spool, () -> spool.write(bytes, from, count));
-                    }
-                });
+        parts.read((bytes, from, count) -> {
+            if (!spool.isOnDisk() && hasMemory(count)) {
+                spool.keep(bytes, from, count);
+            } else {
+                store(spool, () -> spool.write(bytes, from, count));
+            }
+        });
         store(spool, spool::finish);
     }
 

@@ -125,9 +125,8 @@ final class XmlTree {
     private Map<String, Object> joined(Map<String, List<Object>> parts) {
         meter.add(Sizes.MAP + Sizes.BOX);
         var joined = LinkedHashMap.<String, Object>newLinkedHashMap(parts.size());
-        parts.forEach(
-                (name, values) ->
-                        joined.put(name, values.size() == 1 ? values.getFirst() : values));
+        parts.forEach((name, values) ->
+                joined.put(name, values.size() == 1 ? values.getFirst() : values));
         return joined;
     }
 }

@@ -158,21 +158,19 @@ public final class XmlWriter extends JsonWriter {
     private String escaped(String text) {
         var escaped = new StringBuilder(text.length());
         text.codePoints()
-                .forEach(
-                        each -> {
-                            switch (each) {
-                                case '&' -> escaped.append("&amp;");
-                                case '<' -> escaped.append("&lt;");
-                                case '>' -> escaped.append("&gt;");
-                                case '"' -> escaped.append("&quot;");
-                                case '\t', '\n', '\r' ->
-                                        escaped.append("&#").append(each).append(';');
-                                default -> {
-                                    isAltered |= !isInXml(each);
-                                    escaped.appendCodePoint(isInXml(each) ? each : 0xFFFD);
-                                }
-                            }
-                        });
+                .forEach(each -> {
+                    switch (each) {
+                        case '&' -> escaped.append("&amp;");
+                        case '<' -> escaped.append("&lt;");
+                        case '>' -> escaped.append("&gt;");
+                        case '"' -> escaped.append("&quot;");
+                        case '\t', '\n', '\r' -> escaped.append("&#").append(each).append(';');
+                        default -> {
+                            isAltered |= !isInXml(each);
+                            escaped.appendCodePoint(isInXml(each) ? each : 0xFFFD);
+                        }
+                    }
+                });
         return escaped.toString();
     }
 
@@ -260,11 +258,10 @@ public final class XmlWriter extends JsonWriter {
 
     private <T extends @Nullable Object> void members(
             Map<String, ? extends T> values, JsonCodec.Write<? super T> value) {
-        values.forEach(
-                (name, member) -> {
-                    name(name);
-                    value.write(this, member);
-                });
+        values.forEach((name, member) -> {
+            name(name);
+            value.write(this, member);
+        });
     }
 
     @Override

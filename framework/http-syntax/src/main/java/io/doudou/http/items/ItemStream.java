@@ -84,11 +84,10 @@ public final class ItemStream extends PieceInput implements ValueInput {
 
     /** Returns a stream that also reports its failure to a callback. */
     public ItemStream onFailure(Consumer<Throwable> failures) {
-        return withProblems(
-                failure -> {
-                    failures.accept(failure);
-                    return problems.apply(failure);
-                });
+        return withProblems(failure -> {
+            failures.accept(failure);
+            return problems.apply(failure);
+        });
     }
 
     private static CallScope withoutDeadline(CallScope scope) {

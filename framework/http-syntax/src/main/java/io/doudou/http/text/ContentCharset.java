@@ -33,10 +33,8 @@ public final class ContentCharset {
     /** Whether the header names UTF-8 by one of its labels, or no charset. */
     public static boolean isUtf8(String contentType) {
         return label(contentType)
-                .map(
-                        label ->
-                                CharsetLabels.named(label)
-                                        .equals(Optional.of(StandardCharsets.UTF_8)))
+                .map(label ->
+                        CharsetLabels.named(label).equals(Optional.of(StandardCharsets.UTF_8)))
                 .orElse(true);
     }
 

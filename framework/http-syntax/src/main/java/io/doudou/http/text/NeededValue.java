@@ -23,11 +23,8 @@ public record NeededValue(String name, int count) {
 
     public static String header(List<NeededValue> values) {
         return values.stream()
-                .map(
-                        each ->
-                                URLEncoder.encode(each.name, StandardCharsets.UTF_8)
-                                        + ":"
-                                        + each.count)
+                .map(each ->
+                        URLEncoder.encode(each.name, StandardCharsets.UTF_8) + ":" + each.count)
                 .collect(Collectors.joining(","));
     }
 

@@ -131,11 +131,10 @@ public final class ScopeHeaders {
     /** Metadata as the value of {@link #BAGGAGE}. */
     public static String baggage(Map<String, String> metadata) {
         var text = new StringBuilder();
-        metadata.forEach(
-                (name, value) -> {
-                    text.append(text.isEmpty() ? "" : ",");
-                    text.append(Percent.encode(name)).append('=').append(Percent.encode(value));
-                });
+        metadata.forEach((name, value) -> {
+            text.append(text.isEmpty() ? "" : ",");
+            text.append(Percent.encode(name)).append('=').append(Percent.encode(value));
+        });
         return text.toString();
     }
 }

@@ -111,16 +111,15 @@ record Cause(Step step, String kind, String message) {
                                     total));
         }
         return loopIn(step)
-                .map(
-                        loop ->
-                                new Cause(
-                                        loop,
-                                        "time",
-                                        "%s ms, and the loop around it %s%s"
-                                                .formatted(
-                                                        took(List.of(loop)),
-                                                        rounded(loop.duration),
-                                                        total)))
+                .map(loop ->
+                        new Cause(
+                                loop,
+                                "time",
+                                "%s ms, and the loop around it %s%s"
+                                        .formatted(
+                                                took(List.of(loop)),
+                                                rounded(loop.duration),
+                                                total)))
                 .orElseGet(() -> new Cause(step, "time", took(most) + total));
     }
 

@@ -56,10 +56,9 @@ final class ContractView {
         var content = answer.content();
         var own =
                 content.at("contracts").elements().stream()
-                        .map(
-                                text ->
-                                        indexes.computeIfAbsent(
-                                                text.text(), _ -> String.valueOf(indexes.size())))
+                        .map(text ->
+                                indexes.computeIfAbsent(
+                                        text.text(), _ -> String.valueOf(indexes.size())))
                         .toList();
         var node =
                 Untrusted.copy(content, "hasMain", "recording", "hasQueues", "httpOnly")
@@ -97,14 +96,12 @@ final class ContractView {
                 "subscribes",
                 application.subscriptions().stream().map(ContractView::subscription).toList());
         queues.get(waitMax)
-                .ifPresent(
-                        all ->
-                                json.put("hasQueues", true)
-                                        .put(
-                                                "queues",
-                                                Untrusted.copyEach(
-                                                        all, "queues", "queue", "topic",
-                                                        "backlog")));
+                .ifPresent(all ->
+                        json.put("hasQueues", true)
+                                .put(
+                                        "queues",
+                                        Untrusted.copyEach(
+                                                all, "queues", "queue", "topic", "backlog")));
         return json;
     }
 

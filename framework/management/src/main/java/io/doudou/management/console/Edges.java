@@ -54,10 +54,8 @@ final class Edges {
             var json = Json.object().put("from", from).put("to", to);
             json.put("declared", !from.equals(CLIENTS)).putAll(Figures.forUser(traffic));
             var byMethod = new ArrayList<Json>();
-            methods.forEach(
-                    (name, part) ->
-                            byMethod.add(
-                                    Json.object().put("name", name).putAll(Figures.forUser(part))));
+            methods.forEach((name, part) ->
+                    byMethod.add(Json.object().put("name", name).putAll(Figures.forUser(part))));
             return json.putIfNotEmpty("methods", byMethod);
         }
     }

@@ -35,13 +35,10 @@ public final class ErrorTexts {
         }
         var copy = Json.object();
         json.members()
-                .forEach(
-                        (name, value) ->
-                                copy.put(
-                                        name,
-                                        MEMBERS.contains(name)
-                                                ? new Json.Text(HIDDEN)
-                                                : hidden(value)));
+                .forEach((name, value) ->
+                        copy.put(
+                                name,
+                                MEMBERS.contains(name) ? new Json.Text(HIDDEN) : hidden(value)));
         return copy;
     }
 }

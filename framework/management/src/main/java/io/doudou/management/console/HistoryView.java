@@ -33,12 +33,9 @@ final class HistoryView {
 
     private static List<Json> steps(Map<Long, Traffic> history) {
         var steps = new ArrayList<Json>();
-        history.forEach(
-                (second, traffic) ->
-                        steps.add(
-                                Json.object()
-                                        .put("at", second)
-                                        .put("traffic", Figures.forPeer(traffic))));
+        history.forEach((second, traffic) ->
+                steps.add(
+                        Json.object().put("at", second).put("traffic", Figures.forPeer(traffic))));
         return steps;
     }
 
@@ -76,12 +73,11 @@ final class HistoryView {
         for (var answer : all.answers()) {
             Untrusted.list(answer.content(), member).stream()
                     .limit(History.STEPS)
-                    .forEach(
-                            step ->
-                                    sums.merge(
-                                            Untrusted.number(step, "at"),
-                                            Figures.traffic(step),
-                                            Traffic::plus));
+                    .forEach(step ->
+                            sums.merge(
+                                    Untrusted.number(step, "at"),
+                                    Figures.traffic(step),
+                                    Traffic::plus));
         }
         return sums;
     }

@@ -91,9 +91,8 @@ final class OwnAnswers {
         application.announced().forEach(each -> versions.put(each.name(), each.version()));
         recording.services().forEach(each -> versions.putIfAbsent(each.name(), ""));
         var services = new ArrayList<Json>();
-        versions.forEach(
-                (name, version) ->
-                        services.add(Json.object().put("name", name).put("version", version)));
+        versions.forEach((name, version) ->
+                services.add(Json.object().put("name", name).put("version", version)));
         var metadata = registered().map(Node::metadata).orElse(Map.of());
         return Json.object()
                 .put("node", node())

@@ -104,10 +104,9 @@ final class Profiler {
     private static Json.Members summary(List<RecordedEvent> events) {
         var stacks =
                 events.stream()
-                        .filter(
-                                it ->
-                                        it.getEventType().getName().equals(SAMPLE)
-                                                && it.getStackTrace() != null)
+                        .filter(it ->
+                                it.getEventType().getName().equals(SAMPLE)
+                                        && it.getStackTrace() != null)
                         .map(it -> it.getStackTrace().getFrames())
                         .filter(it -> !it.isEmpty())
                         .toList();
@@ -116,12 +115,11 @@ final class Profiler {
                 byPlace.entrySet().stream()
                         .sorted(Comparator.comparingInt(it -> -it.getValue().size()))
                         .limit(PLACES_MAX)
-                        .map(
-                                it ->
-                                        Json.object()
-                                                .put("method", it.getKey())
-                                                .put("samples", it.getValue().size())
-                                                .put("stack", text(it.getValue().getFirst())));
+                        .map(it ->
+                                Json.object()
+                                        .put("method", it.getKey())
+                                        .put("samples", it.getValue().size())
+                                        .put("stack", text(it.getValue().getFirst())));
         return Json.object()
                 .put("seconds", LENGTH.toSeconds())
                 .put("samples", stacks.size())

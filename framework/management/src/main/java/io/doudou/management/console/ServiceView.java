@@ -176,21 +176,13 @@ final class ServiceView {
             edges.stream()
                     .filter(edge -> edge.to.equals(id))
                     .flatMap(edge -> edge.methods.entrySet().stream())
-                    .forEach(
-                            it ->
-                                    traffic.merge(
-                                            List.of(it.getKey(), ""),
-                                            it.getValue(),
-                                            Traffic::plus));
+                    .forEach(it ->
+                            traffic.merge(List.of(it.getKey(), ""), it.getValue(), Traffic::plus));
         }
         return traffic.entrySet().stream()
                 .limit(Untrusted.ELEMENTS_MAX)
-                .map(
-                        each ->
-                                method(
-                                        each.getKey().getFirst(),
-                                        each.getKey().getLast(),
-                                        each.getValue()))
+                .map(each ->
+                        method(each.getKey().getFirst(), each.getKey().getLast(), each.getValue()))
                 .toList();
     }
 

@@ -51,11 +51,10 @@ public final class ShownSettings {
         var since = new HashMap<String, String>();
         application.options().stream()
                 .filter(Option::isLive)
-                .forEach(
-                        it ->
-                                since.put(
-                                        it.key(),
-                                        live.since(it).truncatedTo(ChronoUnit.SECONDS).toString()));
+                .forEach(it ->
+                        since.put(
+                                it.key(),
+                                live.since(it).truncatedTo(ChronoUnit.SECONDS).toString()));
         return of(application.settings(), application.options()).stream()
                 .<Json>map(it -> tree(it).putIfNotEmpty("since", since.getOrDefault(it.key(), "")))
                 .toList();

@@ -105,18 +105,13 @@ final class ThreadDump {
                                                 (Map.Entry<Kind, Group> it) -> it.getKey().rank())
                                         .thenComparingInt(it -> -it.getValue().count))
                         .limit(GROUPS_MAX)
-                        .map(
-                                it ->
-                                        Json.object()
-                                                .put("count", it.getValue().count)
-                                                .put("state", it.getKey().state())
-                                                .put("virtual", it.getKey().isVirtual())
-                                                .put(
-                                                        "names",
-                                                        String.join(", ", it.getValue().names))
-                                                .put(
-                                                        "stack",
-                                                        String.join("\n", it.getKey().frames())));
+                        .map(it ->
+                                Json.object()
+                                        .put("count", it.getValue().count)
+                                        .put("state", it.getKey().state())
+                                        .put("virtual", it.getKey().isVirtual())
+                                        .put("names", String.join(", ", it.getValue().names))
+                                        .put("stack", String.join("\n", it.getKey().frames())));
         return Json.object()
                 .put("threads", groups.values().stream().mapToInt(it -> it.count).sum())
                 .put("groups", listed.toList());

@@ -173,12 +173,9 @@ final class TraceList {
         parts.stream()
                 .filter(part -> part.json().has("error"))
                 .max(Comparator.comparingLong(Part::start))
-                .ifPresent(
-                        part ->
-                                row.put("error", Untrusted.text(part.json(), "error"))
-                                        .put(
-                                                "errorService",
-                                                Untrusted.name(part.json(), "service")));
+                .ifPresent(part ->
+                        row.put("error", Untrusted.text(part.json(), "error"))
+                                .put("errorService", Untrusted.name(part.json(), "service")));
         parts.forEach(part -> row.putAll(Untrusted.copy(part.json(), "refusal")));
         return row;
     }

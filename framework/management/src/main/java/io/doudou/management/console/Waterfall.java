@@ -74,13 +74,9 @@ final class Waterfall {
         firsts.remove(traceId);
         return firsts.sequencedValues().reversed().stream()
                 .limit(OTHERS_MAX)
-                .<Json>map(
-                        span ->
-                                Untrusted.copy(span, "traceId", "status", "failed")
-                                        .put(
-                                                "time",
-                                                Figures.time(
-                                                        Untrusted.number(span, "startMicros"))))
+                .<Json>map(span ->
+                        Untrusted.copy(span, "traceId", "status", "failed")
+                                .put("time", Figures.time(Untrusted.number(span, "startMicros"))))
                 .toList();
     }
 

@@ -185,9 +185,8 @@ public final class OpenApiMerge {
     private void addSection(String section, Json own, Map<String, String> renamed) {
         var all = components.at(section).copy();
         own.members()
-                .forEach(
-                        (name, each) ->
-                                all.put(newName(section, name, renamed), withRefs(each, renamed)));
+                .forEach((name, each) ->
+                        all.put(newName(section, name, renamed), withRefs(each, renamed)));
         components.put(section, all);
     }
 
@@ -195,12 +194,10 @@ public final class OpenApiMerge {
         var path = pathsByShape.computeIfAbsent(VARIABLE.matcher(own).replaceAll("{}"), _ -> own);
         var merged = paths.at(path).copy();
         item.members()
-                .forEach(
-                        (verb, operation) -> {
-                            var secured =
-                                    withSecurity(withUniqueId(operation, part), part, renamed);
-                            merged.put(verb, withVariables(secured, own, path));
-                        });
+                .forEach((verb, operation) -> {
+                    var secured = withSecurity(withUniqueId(operation, part), part, renamed);
+                    merged.put(verb, withVariables(secured, own, path));
+                });
         paths.put(path, merged);
     }
 

@@ -145,10 +145,8 @@ final class Declarations {
         }
         var named =
                 queue.stream()
-                        .flatMap(
-                                name ->
-                                        services.stream()
-                                                .filter(each -> stem(each).equals(stem(name))))
+                        .flatMap(name ->
+                                services.stream().filter(each -> stem(each).equals(stem(name))))
                         .toList();
         if (named.size() == 1) {
             return registered(named.getFirst());

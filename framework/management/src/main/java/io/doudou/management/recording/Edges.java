@@ -39,10 +39,8 @@ final class Edges {
         var key = site.key();
         kind(key.kind(), site.isOutside())
                 .map(kind -> methods(new Ends(kind, key.service(), key.target())))
-                .ifPresent(
-                        methods ->
-                                methods.merge(
-                                        key.name(), site.meter().traffic(nowNanos), Traffic::plus));
+                .ifPresent(methods ->
+                        methods.merge(key.name(), site.meter().traffic(nowNanos), Traffic::plus));
     }
 
     /** A declaration of no particular service is left out once another edge has its target. */
@@ -72,10 +70,8 @@ final class Edges {
 
     private boolean hasTarget(Ends wanted) {
         return edges.keySet().stream()
-                .anyMatch(
-                        ends ->
-                                ends.kind() == wanted.kind()
-                                        && ends.target().equals(wanted.target()));
+                .anyMatch(ends ->
+                        ends.kind() == wanted.kind() && ends.target().equals(wanted.target()));
     }
 
     private Map<String, Traffic> methods(Ends ends) {

@@ -44,9 +44,8 @@ public final class History {
             counts[at + ERRORS] += (int) traffic.errors();
             if (width > FIRST_BUCKET) {
                 traffic.buckets()
-                        .forEach(
-                                (bucket, count) ->
-                                        counts[at + FIRST_BUCKET + bucket] += count.intValue());
+                        .forEach((bucket, count) ->
+                                counts[at + FIRST_BUCKET + bucket] += count.intValue());
             }
         }
     }

@@ -31,13 +31,12 @@ final class ProgramCode {
     /** Adds the class that has called the application on this thread. */
     void addCaller() {
         StackWalker.getInstance()
-                .walk(
-                        frames ->
-                                frames.limit(FRAMES_MAX)
-                                        .map(StackWalker.StackFrame::getClassName)
-                                        .dropWhile(name -> !name.equals(APPLICATION))
-                                        .filter(name -> !startsWithAny(name, INTERMEDIARIES))
-                                        .findFirst())
+                .walk(frames ->
+                        frames.limit(FRAMES_MAX)
+                                .map(StackWalker.StackFrame::getClassName)
+                                .dropWhile(name -> !name.equals(APPLICATION))
+                                .filter(name -> !startsWithAny(name, INTERMEDIARIES))
+                                .findFirst())
                 .ifPresent(this::add);
     }
 

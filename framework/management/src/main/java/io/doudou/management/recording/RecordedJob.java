@@ -40,11 +40,10 @@ final class RecordedJob implements Schedule, Job.Task {
         var span = recorder.beginJob(owner.service(), job.name());
         try (span) {
             try {
-                span.call(
-                        () -> {
-                            job.task().run();
-                            return job;
-                        });
+                span.call(() -> {
+                    job.task().run();
+                    return job;
+                });
             } catch (Exception | Error failure) {
                 span.failed(failure);
                 throw failure;

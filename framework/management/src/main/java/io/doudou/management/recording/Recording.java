@@ -73,10 +73,8 @@ public final class Recording {
 
     /** The kinds of failures that a search finds, with their counts. */
     public List<FailureGroup> failures(TraceQuery query) {
-        return recorder.map(
-                        on ->
-                                new TraceSearch(query, on.originMicros())
-                                        .groups(on.store(), on.nanos()))
+        return recorder.map(on ->
+                        new TraceSearch(query, on.originMicros()).groups(on.store(), on.nanos()))
                 .orElse(List.of());
     }
 
@@ -109,11 +107,10 @@ public final class Recording {
         var served = recorder.map(Recorder::served).orElseGet(this::unrecordedRoutes);
         var methods = new LinkedHashMap<String, Map<Site.Key, Traffic>>();
         served.byService()
-                .forEach(
-                        (service, keys) -> {
-                            var own = methods.computeIfAbsent(service, _ -> new LinkedHashMap<>());
-                            keys.forEach(key -> own.put(key, Traffic.NONE));
-                        });
+                .forEach((service, keys) -> {
+                    var own = methods.computeIfAbsent(service, _ -> new LinkedHashMap<>());
+                    keys.forEach(key -> own.put(key, Traffic.NONE));
+                });
         recorder.ifPresent(on -> addTraffic(on, methods));
         return methods.entrySet().stream()
                 .map(each -> service(each.getKey(), each.getValue()))
@@ -150,19 +147,17 @@ public final class Recording {
     private boolean hasWork(String service) {
         return jobs().stream().anyMatch(job -> job.service().equals(service))
                 || edges().stream()
-                        .anyMatch(
-                                edge ->
-                                        service.equals(
-                                                edge.kind() == Edge.Kind.DELIVERY
-                                                        ? edge.to()
-                                                        : edge.from()));
+                        .anyMatch(edge ->
+                                service.equals(
+                                        edge.kind() == Edge.Kind.DELIVERY
+                                                ? edge.to()
+                                                : edge.from()));
     }
 
     private static ServedService service(String name, Map<Site.Key, Traffic> methods) {
         var list = new ArrayList<ServedService.Method>();
-        methods.forEach(
-                (key, traffic) ->
-                        list.add(new ServedService.Method(key.name(), key.route(), traffic)));
+        methods.forEach((key, traffic) ->
+                list.add(new ServedService.Method(key.name(), key.route(), traffic)));
         return new ServedService(name, List.copyOf(list));
     }
 
@@ -182,10 +177,8 @@ public final class Recording {
     public List<CallTotals> calls() {
         return recorder.stream()
                 .flatMap(on -> on.sites().all().stream())
-                .flatMap(
-                        site ->
-                                Stream.ofNullable(site.totals())
-                                        .map(each -> each.totals(site.key())))
+                .flatMap(site ->
+                        Stream.ofNullable(site.totals()).map(each -> each.totals(site.key())))
                 .sorted(
                         Comparator.comparing(CallTotals::service)
                                 .thenComparing(CallTotals::target)

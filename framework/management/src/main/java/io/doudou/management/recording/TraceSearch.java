@@ -55,10 +55,8 @@ record TraceSearch(TraceQuery query, long originMicros) {
     private Stream<TracePart> matching(Collection<TracePart> parts) {
         var text = query.text().strip().toLowerCase(Locale.ROOT);
         return parts.stream()
-                .filter(
-                        part ->
-                                originMicros + part.first().startNanos / 1000
-                                        >= query.sinceMicros())
+                .filter(part ->
+                        originMicros + part.first().startNanos / 1000 >= query.sinceMicros())
                 .filter(part -> matches(part, text));
     }
 
@@ -77,10 +75,8 @@ record TraceSearch(TraceQuery query, long originMicros) {
                 || (id.length() == 32
                         && (part.traceId().equalsIgnoreCase(id)
                                 || part.spans().stream()
-                                        .anyMatch(
-                                                span ->
-                                                        span.exportedTraceId.equalsIgnoreCase(
-                                                                id))));
+                                        .anyMatch(span ->
+                                                span.exportedTraceId.equalsIgnoreCase(id))));
     }
 
     private boolean matches(LiveSpan span) {
@@ -147,11 +143,10 @@ record TraceSearch(TraceQuery query, long originMicros) {
 
     private static String describe(LiveSpan cause) {
         return cause.failure()
-                .map(
-                        each ->
-                                each.message().isEmpty()
-                                        ? each.type()
-                                        : each.type() + ": " + each.message())
+                .map(each ->
+                        each.message().isEmpty()
+                                ? each.type()
+                                : each.type() + ": " + each.message())
                 .orElseGet(() -> (cause.status() + " " + cause.faultCode()).strip());
     }
 }

@@ -76,11 +76,9 @@ class ClusterConsoleTest {
                 .check(Check.ping("cache", ClusterConsoleTest::refuse).optional())
                 .job(Job.of("cleanup", Schedule.every(Duration.ofDays(1)), () -> {}))
                 .start();
-        eventually(
-                () ->
-                        column(get("map"), "vertices", "name")
-                                        .containsAll(List.of("stock", "usersvc"))
-                                && get("map").at("answered").text().equals("5"));
+        eventually(() ->
+                column(get("map"), "vertices", "name").containsAll(List.of("stock", "usersvc"))
+                        && get("map").at("answered").text().equals("5"));
     }
 
     private static Application billing(String... settings) {
@@ -208,12 +206,11 @@ class ClusterConsoleTest {
     @Test
     void deadLettersAreReplayedOnTheNodeThatHasThem() throws Exception {
         otherBilling.broker().publish("paid", Message.of("order 7"));
-        eventually(
-                () ->
-                        row(get("service?name=billing"), "queues", "node", id(otherBilling))
-                                .at("deadLetters")
-                                .text()
-                                .equals("1"));
+        eventually(() ->
+                row(get("service?name=billing"), "queues", "node", id(otherBilling))
+                        .at("deadLetters")
+                        .text()
+                        .equals("1"));
         var queue =
                 "&queue="
                         + get("service?name=billing")
@@ -240,11 +237,9 @@ class ClusterConsoleTest {
 
     @Test
     void aFailureThreeServicesAwayIsTheCauseOfItsTrace() throws Exception {
-        eventually(
-                () ->
-                        send(orders, "GET /api/orders").status() == 500
-                                && column(get("traces"), "traces", "errorService")
-                                        .contains("billing"));
+        eventually(() ->
+                send(orders, "GET /api/orders").status() == 500
+                        && column(get("traces"), "traces", "errorService").contains("billing"));
         assertThat(send(web, "GET /web", "X-Request-ID: order-7").status()).isGreaterThan(499);
         eventually(() -> get("trace?id=order-7").at("spans").elements().size() == 5);
         var trace = get("trace?id=order-7");
@@ -280,25 +275,23 @@ class ClusterConsoleTest {
 
     @Test
     void edgesAndMethodsHaveTheirErrorsAndCallers() throws Exception {
-        eventually(
-                () ->
-                        send(web, "GET /web").status() > 499
-                                && row(get("map"), "edges", "to", "service:orders").has("p99"));
-        eventually(
-                () ->
-                        send(web, "GET /web").status() > 499
-                                && row(
-                                                row(
-                                                        get("service?name=billing"),
-                                                        "methods",
-                                                        "route",
-                                                        "GET /billing"),
-                                                "callers",
-                                                "from",
-                                                "service:orders")
-                                        .at("errorShare")
-                                        .text()
-                                        .equals("1"));
+        eventually(() ->
+                send(web, "GET /web").status() > 499
+                        && row(get("map"), "edges", "to", "service:orders").has("p99"));
+        eventually(() ->
+                send(web, "GET /web").status() > 499
+                        && row(
+                                        row(
+                                                get("service?name=billing"),
+                                                "methods",
+                                                "route",
+                                                "GET /billing"),
+                                        "callers",
+                                        "from",
+                                        "service:orders")
+                                .at("errorShare")
+                                .text()
+                                .equals("1"));
         assertThat(row(get("map"), "edges", "from", "topic:paid").at("to").text())
                 .isEqualTo("service:billing");
     }

@@ -58,12 +58,9 @@ class DiagnosisTest {
                 .containsExactly("50 WAITING");
         assertThat(
                         groups.stream()
-                                .takeWhile(
-                                        it ->
-                                                it.at("virtual").isTrue()
-                                                        && it.at("state")
-                                                                .text()
-                                                                .equals("RUNNABLE")))
+                                .takeWhile(it ->
+                                        it.at("virtual").isTrue()
+                                                && it.at("state").text().equals("RUNNABLE")))
                 .anyMatch(it -> it.at("stack").text().contains("DiagnosisTest.spin"));
     }
 

@@ -286,12 +286,11 @@ class PeersTest {
         var questions = new CopyOnWriteArrayList<byte[]>();
         var responses = new CopyOnWriteArrayList<Received>();
         var relay =
-                server(
-                        body -> {
-                            questions.add(body);
-                            responses.add(post(target, body));
-                            return responses.getLast();
-                        });
+                server(body -> {
+                    questions.add(body);
+                    responses.add(post(target, body));
+                    return responses.getLast();
+                });
         var page =
                 new Asker(PASSWORD)
                         .listing("shop", relay)

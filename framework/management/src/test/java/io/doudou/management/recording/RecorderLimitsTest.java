@@ -228,11 +228,10 @@ class RecorderLimitsTest {
 
         assertThat(first.part.spans().stream().skip(1))
                 .hasSize(2)
-                .allSatisfy(
-                        span ->
-                                assertThat(span.read(0).attributes())
-                                        .containsEntry("runs", "500")
-                                        .containsEntry("totalMicros", "500000"));
+                .allSatisfy(span ->
+                        assertThat(span.read(0).attributes())
+                                .containsEntry("runs", "500")
+                                .containsEntry("totalMicros", "500000"));
     }
 
     @Test
@@ -295,10 +294,8 @@ class RecorderLimitsTest {
                         catchThrowable(() -> Files.size(Path.of("secret"))),
                         new IllegalStateException(
                                 catchThrowable(() -> Files.size(Path.of("secret")))),
-                        catchThrowable(
-                                () ->
-                                        Stream.of(1, 2)
-                                                .collect(Collectors.toMap(_ -> "secret", n -> n))),
+                        catchThrowable(() ->
+                                Stream.of(1, 2).collect(Collectors.toMap(_ -> "secret", n -> n))),
                         catchThrowable(() -> assertThat("secret").isEmpty()),
                         // A library that is on no list.
                         catchThrowable(() -> contentOf(new File("secret"))),
@@ -312,10 +309,9 @@ class RecorderLimitsTest {
                         new IllegalStateException("no driver for jdbc:h2:mem:a;PASSWORD=secret"));
 
         assertThat(failures)
-                .allSatisfy(
-                        each ->
-                                assertThat(recorder.failures().of(each, true).toString())
-                                        .doesNotContain("secret"));
+                .allSatisfy(each ->
+                        assertThat(recorder.failures().of(each, true).toString())
+                                .doesNotContain("secret"));
         assertThat(recorder.failures().of(driver, false).message())
                 .isEqualTo("a constraint was violated (SQL state 23505, error code 7)");
         assertThat(
@@ -375,11 +371,10 @@ class RecorderLimitsTest {
 
     private LiveSpan run(String name, Consumer<LiveSpan> work) {
         try (var span = recorder.beginJob("shop", name)) {
-            return span.call(
-                    () -> {
-                        work.accept(span);
-                        return span;
-                    });
+            return span.call(() -> {
+                work.accept(span);
+                return span;
+            });
         }
     }
 }

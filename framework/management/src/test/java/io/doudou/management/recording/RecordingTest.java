@@ -90,11 +90,10 @@ class RecordingTest {
                         .headers("X-Request-ID", "signed", ServiceIdentities.HEADER, "withdrawn");
         http.send(signed.build(), BodyHandlers.discarding());
 
-        eventually(
-                () ->
-                        !ofStock.trace("signed").isEmpty()
-                                && !ofStock.trace("user").isEmpty()
-                                && ofShop.trace("own").size() == 2);
+        eventually(() ->
+                !ofStock.trace("signed").isEmpty()
+                        && !ofStock.trace("user").isEmpty()
+                        && ofShop.trace("own").size() == 2);
         assertThat(ofShop.trace("own")).extracting(Span::failed).containsExactly(false, true);
         assertThat(ofStock.trace("user")).extracting(Span::failed).containsExactly(false);
         assertThat(ofStock.trace("signed")).extracting(Span::failed).containsExactly(true);
@@ -331,11 +330,10 @@ class RecordingTest {
 
         var message = stored.getFirst();
         message.scope()
-                .call(
-                        () -> {
-                            app.broker().publish("sold", message);
-                            return message;
-                        });
+                .call(() -> {
+                    app.broker().publish("sold", message);
+                    return message;
+                });
 
         assertThat(message.scope().metadata()).isEmpty();
         assertThat(recording.trace("r-2"))
@@ -374,11 +372,8 @@ class RecordingTest {
                         Response.items(
                                 request,
                                 numbers,
-                                Source.<Integer>of(
-                                        () ->
-                                                Stream.of(1, 0)
-                                                        .map(divisor -> 1 / divisor)
-                                                        .iterator()));
+                                Source.<Integer>of(() ->
+                                        Stream.of(1, 0).map(divisor -> 1 / divisor).iterator()));
         var stock =
                 application()
                         .serve(

@@ -98,13 +98,10 @@ public record TemporaryDatabase(String url, Runnable drop) {
         var files =
                 new SettingsFiles(folder)
                         .folders().stream()
-                                .flatMap(
-                                        it ->
-                                                Stream.of(
-                                                                it.resolve(".env.example"),
-                                                                it.resolve(".env"))
-                                                        .filter(Files::isRegularFile)
-                                                        .limit(1))
+                                .flatMap(it ->
+                                        Stream.of(it.resolve(".env.example"), it.resolve(".env"))
+                                                .filter(Files::isRegularFile)
+                                                .limit(1))
                                 .toList();
         return files.stream()
                 .flatMap(it -> Stream.ofNullable(SettingsFiles.variables(it).get("GDD_DB_URL")))
@@ -122,11 +119,10 @@ public record TemporaryDatabase(String url, Runnable drop) {
                 && Files.exists(files.getFirst().resolveSibling(".mvn/maven.config"))
                 && Files.exists(files.getFirst().resolveSibling("../pom.xml"))
                 && files.stream()
-                        .allMatch(
-                                it ->
-                                        SettingsFiles.variables(it)
-                                                .getOrDefault("GDD_DB_HOST", "")
-                                                .isBlank());
+                        .allMatch(it ->
+                                SettingsFiles.variables(it)
+                                        .getOrDefault("GDD_DB_HOST", "")
+                                        .isBlank());
     }
 
     /** Creates one of the kind that a URL names. */
@@ -142,11 +138,8 @@ public record TemporaryDatabase(String url, Runnable drop) {
         var server =
                 ServiceLoader.load(TestDatabases.class).stream()
                         .map(ServiceLoader.Provider::get)
-                        .filter(
-                                it ->
-                                        kind.isEmpty()
-                                                ? !it.needsInstallation()
-                                                : it.kind().equals(kind))
+                        .filter(it ->
+                                kind.isEmpty() ? !it.needsInstallation() : it.kind().equals(kind))
                         .findFirst();
         if (server.isPresent()) {
             var created = creation.apply(server.get());

@@ -21,11 +21,10 @@ public record Address(String host, int port, int httpPort) {
 
     public static Address of(String text) {
         return parse(text)
-                .orElseThrow(
-                        () ->
-                                new IllegalArgumentException(
-                                        "the address of nsqd is \"%s\", but must be like 10.0.0.5:4150"
-                                                .formatted(text)));
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "the address of nsqd is \"%s\", but must be like 10.0.0.5:4150"
+                                        .formatted(text)));
     }
 
     private static Optional<Address> parse(String text) {

@@ -29,10 +29,8 @@ public final class NsqOptions {
                     .where(
                             text ->
                                     PluginOptions.list(text).stream()
-                                            .allMatch(
-                                                    each ->
-                                                            each.matches(
-                                                                    "(https?://)?[\\w.:\\[\\]-]+/?")),
+                                            .allMatch(each ->
+                                                    each.matches("(https?://)?[\\w.:\\[\\]-]+/?")),
                             "addresses such as 10.0.0.5:4161");
 
     /** The secret for an nsqd that has an authorization server; empty: none. */

@@ -143,10 +143,8 @@ public final class RedisOptions {
                             text ->
                                     text.isBlank()
                                             || Arrays.stream(text.split(",", -1))
-                                                    .allMatch(
-                                                            pair ->
-                                                                    pair.strip()
-                                                                            .matches("[^=]+=.+")),
+                                                    .allMatch(pair ->
+                                                            pair.strip().matches("[^=]+=.+")),
                             "pairs of topic=key, separated by commas");
 
     /** The options that the registry reads. */

@@ -127,11 +127,8 @@ public final class PendingEntries {
     private List<Pending> list(Command query) {
         return redis.execute(query).list().stream()
                 .map(Reply::list)
-                .map(
-                        each ->
-                                new Pending(
-                                        EntryId.of(each.getFirst().text()),
-                                        each.getLast().number()))
+                .map(each ->
+                        new Pending(EntryId.of(each.getFirst().text()), each.getLast().number()))
                 .toList();
     }
 

@@ -51,14 +51,13 @@ final class Cluster implements AutoCloseable {
     void discoverInBackground() {
         Thread.ofVirtual()
                 .name("doudou-redis-cluster")
-                .start(
-                        () -> {
-                            try {
-                                slots();
-                            } catch (ServiceException | Refusal | IllegalStateException failure) {
-                                // The first command tries again, and reports it.
-                            }
-                        });
+                .start(() -> {
+                    try {
+                        slots();
+                    } catch (ServiceException | Refusal | IllegalStateException failure) {
+                        // The first command tries again, and reports it.
+                    }
+                });
     }
 
     /** Sends commands whose keys share a slot; others cost a further round trip. */

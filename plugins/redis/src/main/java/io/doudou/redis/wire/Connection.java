@@ -137,11 +137,10 @@ public final class Connection implements AutoCloseable {
         long millis = (1L + Math.ceilDiv(out.length(), BYTES_PER_TIMEOUT)) * server.timeoutMillis();
         var _ =
                 sent.orTimeout(millis, TimeUnit.MILLISECONDS)
-                        .exceptionally(
-                                _ -> {
-                                    Thread.startVirtualThread(this::abort);
-                                    return false;
-                                });
+                        .exceptionally(_ -> {
+                            Thread.startVirtualThread(this::abort);
+                            return false;
+                        });
         try {
             out.sendTo(socket.getOutputStream());
         } catch (IOException failure) {

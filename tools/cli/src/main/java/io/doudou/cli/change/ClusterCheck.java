@@ -98,11 +98,10 @@ public final class ClusterCheck {
         for (var caller : programs) {
             if (!replaced.contains(caller)
                     && caller.called().stream()
-                            .anyMatch(
-                                    name ->
-                                            name.equals(service)
-                                                    || (old.served().size() == 1
-                                                            && old.names().contains(name)))) {
+                            .anyMatch(name ->
+                                    name.equals(service)
+                                            || (old.served().size() == 1
+                                                    && old.names().contains(name)))) {
                 report.add(Verdict.BREAKS, caller.title(), "may be refused by", stricter);
             }
         }
@@ -142,10 +141,8 @@ public final class ClusterCheck {
     private boolean isCalledBy(String name, Section service) {
         return service.name().equals(name)
                 || replaced.stream()
-                        .anyMatch(
-                                it ->
-                                        it.names().contains(name)
-                                                && it.served().equals(List.of(service)));
+                        .anyMatch(it ->
+                                it.names().contains(name) && it.served().equals(List.of(service)));
     }
 
     private void checkClient(RunningProgram caller, String name, List<Section> meant) {
@@ -163,11 +160,10 @@ public final class ClusterCheck {
         for (var broken : harmsToCaller(builtWith, candidate.served(), isHttpOnly)) {
             var isRead =
                     broken.uses().stream()
-                            .anyMatch(
-                                    use ->
-                                            use.role() == Use.Role.RESPONSE
-                                                    && broken.concernsOld(use)
-                                                    && broken.fails(use));
+                            .anyMatch(use ->
+                                    use.role() == Use.Role.RESPONSE
+                                            && broken.concernsOld(use)
+                                            && broken.fails(use));
             if (!present.isEmpty() && present.stream().allMatch(each -> has(each, broken))) {
                 report.warn(
                         "%s differs from the running %s in %s already"
@@ -180,10 +176,8 @@ public final class ClusterCheck {
 
     private static boolean has(List<Break> breaks, Break wanted) {
         return breaks.stream()
-                .anyMatch(
-                        it ->
-                                it.name().equals(wanted.name())
-                                        && it.change().equals(wanted.change()));
+                .anyMatch(it ->
+                        it.name().equals(wanted.name()) && it.change().equals(wanted.change()));
     }
 
     private void checkCalled(Section service) {

@@ -34,10 +34,8 @@ record EventCheck(
         programs.forEach(this::checkQueueNames);
         programs.stream()
                 .filter(it -> !it.hasQueues())
-                .forEach(
-                        it ->
-                                report.unknown(
-                                        it.title(), "has not counted its waiting events in time"));
+                .forEach(it ->
+                        report.unknown(it.title(), "has not counted its waiting events in time"));
     }
 
     /**
@@ -123,13 +121,12 @@ record EventCheck(
                 report.unknown(ClusterCheck.UNSEEN, "may subscribe to " + what);
                 programs.stream()
                         .filter(it -> !replaced.contains(it) && !it.subscriptions(topic).isEmpty())
-                        .forEach(
-                                it ->
-                                        report.breaks(
-                                                it.title(),
-                                                "subscribes to " + what,
-                                                topic,
-                                                "Publish it until its subscribers are updated"));
+                        .forEach(it ->
+                                report.breaks(
+                                        it.title(),
+                                        "subscribes to " + what,
+                                        topic,
+                                        "Publish it until its subscribers are updated"));
             }
         }
     }

@@ -87,10 +87,8 @@ public final class Report {
     public void despite(List<String> names) {
         names.stream()
                 .filter(name -> findings.stream().noneMatch(it -> it.name().equals(name)))
-                .map(
-                        name ->
-                                "--despite %s waives nothing: no finding has that name"
-                                        .formatted(name))
+                .map(name ->
+                        "--despite %s waives nothing: no finding has that name".formatted(name))
                 .forEach(this::warn);
         for (var finding : List.copyOf(findings)) {
             if (!finding.name().isEmpty() && names.contains(finding.name())) {

@@ -80,12 +80,9 @@ public record RevisionCheck(Service service, Shell shell, String revision) {
                 modules.stream().flatMap(it -> relevant(it.file(), it.current(), program)).toList();
         boolean isHttpOnly =
                 modules.stream()
-                        .filter(
-                                it ->
-                                        !Sections.ofKind(
-                                                        it.current().sections(),
-                                                        Section.Kind.SERVICE)
-                                                .isEmpty())
+                        .filter(it ->
+                                !Sections.ofKind(it.current().sections(), Section.Kind.SERVICE)
+                                        .isEmpty())
                         .allMatch(it -> it.released().isHttpOnly());
         return Sections.breaks(old, now, isHttpOnly);
     }
@@ -96,13 +93,12 @@ public record RevisionCheck(Service service, Shell shell, String revision) {
             return contract.sections().stream();
         }
         return contract.sections().stream()
-                .flatMap(
-                        it ->
-                                it.kind() != Section.Kind.SERVICE
-                                                || !Sections.matching(List.of(it), program.served())
-                                                        .isEmpty()
-                                        ? Stream.of(it)
-                                        : calledPart(it, program));
+                .flatMap(it ->
+                        it.kind() != Section.Kind.SERVICE
+                                        || !Sections.matching(List.of(it), program.served())
+                                                .isEmpty()
+                                ? Stream.of(it)
+                                : calledPart(it, program));
     }
 
     private static Stream<Section> calledPart(Section other, Candidate program) {

@@ -260,11 +260,10 @@ public final class ApiChanges {
     /** The annotations that decide what is sent, without their packages. */
     private static String wire(ModifiersTree modifiers) {
         return modifiers.getAnnotations().stream()
-                .map(
-                        each ->
-                                each.toString()
-                                        .replaceFirst("^@([\\w.]*\\.)?", "")
-                                        .replace("(value = ", "("))
+                .map(each ->
+                        each.toString()
+                                .replaceFirst("^@([\\w.]*\\.)?", "")
+                                .replace("(value = ", "("))
                 .filter(each -> WIRE_ANNOTATIONS.contains(each.replaceFirst("\\(.*", "")))
                 .sorted()
                 .map("@"::concat)

@@ -52,14 +52,12 @@ public record Endpoint(
     /** Those of the service interfaces among these texts, which are given by path. */
     public static List<Endpoint> in(Javac javac, Path root, Map<String, String> files) {
         var found = new ArrayList<Endpoint>();
-        files.forEach(
-                (path, text) -> {
-                    if (path.endsWith(".java") && text.contains("interface ")) {
-                        found.addAll(
-                                JavaParts.parse(
-                                        javac, root, path, text, it -> new Reader(path, it).all()));
-                    }
-                });
+        files.forEach((path, text) -> {
+            if (path.endsWith(".java") && text.contains("interface ")) {
+                found.addAll(
+                        JavaParts.parse(javac, root, path, text, it -> new Reader(path, it).all()));
+            }
+        });
         return found;
     }
 
@@ -82,11 +80,10 @@ public record Endpoint(
     static List<String> valuesOf(AnnotationTree annotation) {
         return annotation.getArguments().stream()
                 .map(it -> it instanceof AssignmentTree named ? named.getExpression() : it)
-                .flatMap(
-                        it ->
-                                it instanceof NewArrayTree array
-                                        ? array.getInitializers().stream().map(Object::toString)
-                                        : Stream.of(it.toString()))
+                .flatMap(it ->
+                        it instanceof NewArrayTree array
+                                ? array.getInitializers().stream().map(Object::toString)
+                                : Stream.of(it.toString()))
                 .toList();
     }
 
@@ -109,11 +106,10 @@ public record Endpoint(
         private static Optional<String> route(MethodTree method) {
             return method.getModifiers().getAnnotations().stream()
                     .filter(it -> VERBS.contains(nameOf(it)))
-                    .map(
-                            it ->
-                                    nameOf(it).toUpperCase(Locale.ROOT)
-                                            + " "
-                                            + String.join("", valuesOf(it)).replace("\"", ""))
+                    .map(it ->
+                            nameOf(it).toUpperCase(Locale.ROOT)
+                                    + " "
+                                    + String.join("", valuesOf(it)).replace("\"", ""))
                     .findFirst();
         }
 

@@ -163,11 +163,10 @@ public final class ServiceCode {
         services.values().forEach(file -> folders.add(sourceFolder(file)));
         return compilation.errors().stream()
                 .filter(it -> !OUTDATED_ERRORS.contains(it.code()))
-                .filter(
-                        it ->
-                                services.isEmpty()
-                                        || it.file().isEmpty()
-                                        || folders.stream().anyMatch(it.file().get()::startsWith))
+                .filter(it ->
+                        services.isEmpty()
+                                || it.file().isEmpty()
+                                || folders.stream().anyMatch(it.file().get()::startsWith))
                 .toList();
     }
 

@@ -98,11 +98,10 @@ public final class XmlText {
         return roots.stream()
                 .filter(root -> root.name().equals(name) && !root.isEmptyTag())
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new IllegalArgumentException(
-                                        "it has no element <%s> with content, in UTF-8 or with a byte-order mark"
-                                                .formatted(name)));
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "it has no element <%s> with content, in UTF-8 or with a byte-order mark"
+                                        .formatted(name)));
     }
 
     /** The content of an element without comments and surrounding space. Entities stay. */

@@ -148,11 +148,8 @@ public final class ManagementClient {
     private HttpRequest request(String method, String path, List<Map.Entry<String, String>> query) {
         var encoded =
                 query.stream()
-                        .map(
-                                each ->
-                                        each.getKey()
-                                                + "="
-                                                + URLEncoder.encode(each.getValue(), UTF_8))
+                        .map(each ->
+                                each.getKey() + "=" + URLEncoder.encode(each.getValue(), UTF_8))
                         .collect(Collectors.joining("&"));
         try {
             var target = URI.create(address + "/go-doudou" + path + "?" + encoded);

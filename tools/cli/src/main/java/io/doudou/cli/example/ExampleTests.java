@@ -151,11 +151,8 @@ public final class ExampleTests {
         return element.getAnnotationMirrors().stream()
                 .filter(it -> TestArguments.has(List.of(it), "RolesAllowed"))
                 .flatMap(it -> it.getElementValues().values().stream())
-                .flatMap(
-                        it ->
-                                it.getValue() instanceof List<?> roles
-                                        ? roles.stream()
-                                        : Stream.empty())
+                .flatMap(it ->
+                        it.getValue() instanceof List<?> roles ? roles.stream() : Stream.empty())
                 .findFirst()
                 .map(role -> logins.clientLogin(((AnnotationValue) role).getValue().toString()));
     }
@@ -199,11 +196,10 @@ public final class ExampleTests {
         var text = new StringBuilder("\n" + " ".repeat(16) + none);
         var options = names.of("io.doudou.security.LoginOptions");
         logins.options()
-                .forEach(
-                        (option, value) ->
-                                text.append("\n" + " ".repeat(24))
-                                        .append(".with(" + options + "." + option + ", ")
-                                        .append(Expression.quoted(value) + ")"));
+                .forEach((option, value) ->
+                        text.append("\n" + " ".repeat(24))
+                                .append(".with(" + options + "." + option + ", ")
+                                .append(Expression.quoted(value) + ")"));
         if (logins.hasSchemeRoles()) {
             text.append("\n" + " ".repeat(24) + ".with(" + options + ".SCHEME_ROLES, true)");
         }

@@ -243,30 +243,27 @@ final class Examples {
         }
         return boxes.element(request.type())
                 .flatMap(it -> JsonValues.alternative(it, object))
-                .map(
-                        it -> {
-                            boolean isOwn = it.getQualifiedName().contentEquals(type);
-                            var declared = (DeclaredType) (isOwn ? request.type() : it.asType());
-                            return record(request, it, declared, Optional.of(object));
-                        });
+                .map(it -> {
+                    boolean isOwn = it.getQualifiedName().contentEquals(type);
+                    var declared = (DeclaredType) (isOwn ? request.type() : it.asType());
+                    return record(request, it, declared, Optional.of(object));
+                });
     }
 
     private Optional<Expression> fromScope(ValueRequest request) {
         return known.stream()
                 .filter(it -> it.name().isEmpty() || it.name().equals(request.name()))
-                .filter(
-                        it ->
-                                it.isSent()
-                                        ? boxes.areSame(it.type(), request.type())
-                                        : types.isSameType(it.type(), request.type()))
+                .filter(it ->
+                        it.isSent()
+                                ? boxes.areSame(it.type(), request.type())
+                                : types.isSameType(it.type(), request.type()))
                 // Values to store are not copied into nested records.
                 .filter(it -> it.isSent() ? request.enclosing().size() < 2 : !isNullable(it))
                 .flatMap(it -> new NullElements(boxes, names).removed(it, request.type()).stream())
-                .map(
-                        it ->
-                                isNullable(it) && !request.mayBeNull()
-                                        ? orElse(it, request)
-                                        : it.expression())
+                .map(it ->
+                        isNullable(it) && !request.mayBeNull()
+                                ? orElse(it, request)
+                                : it.expression())
                 .findFirst();
     }
 
@@ -493,10 +490,8 @@ final class Examples {
         var arguments =
                 element.getRecordComponents().stream()
                         // Such a record also has a constructor without them.
-                        .filter(
-                                it ->
-                                        !boxes.name(it.asType())
-                                                .equals("io.doudou.codec.UnknownFields"))
+                        .filter(it ->
+                                !boxes.name(it.asType()).equals("io.doudou.codec.UnknownFields"))
                         .map(component -> component(component, type, enclosing, object))
                         .toList();
         if (arguments.stream().anyMatch(Expression::isNull) && isFromProto(element)) {
@@ -576,17 +571,13 @@ final class Examples {
         boolean isJson =
                 boxes.name(value).matches("java\\.(lang\\.Object|util\\.(List|Set|Map))")
                         || boxes.element(value)
-                                .filter(
-                                        it ->
-                                                it.getKind() == ElementKind.RECORD
-                                                        || it.getKind() == ElementKind.INTERFACE)
+                                .filter(it ->
+                                        it.getKind() == ElementKind.RECORD
+                                                || it.getKind() == ElementKind.INTERFACE)
                                 .isPresent();
         return JsonValues.text(annotations, "Example")
-                .flatMap(
-                        text ->
-                                isJson
-                                        ? JsonValues.parsed(text)
-                                        : Optional.of(new Json.Text(text)));
+                .flatMap(text ->
+                        isJson ? JsonValues.parsed(text) : Optional.of(new Json.Text(text)));
     }
 
     private boolean isChange(TypeMirror type) {

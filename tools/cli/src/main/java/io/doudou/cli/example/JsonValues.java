@@ -106,10 +106,9 @@ record JsonValues(TypeNames names) {
                 case "java.time.LocalDate" -> Optional.of(LocalDate.parse(text).toString());
                 case "java.util.UUID" ->
                         Optional.of(text)
-                                .filter(
-                                        it ->
-                                                it.matches(
-                                                        "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"));
+                                .filter(it ->
+                                        it.matches(
+                                                "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"));
                 default -> Optional.empty();
             };
         } catch (DateTimeException malformed) {

@@ -30,13 +30,10 @@ record NullElements(BoxedTypes boxes, TypeNames names) {
         return boxes.name(target).equals("java.util.Map")
                 && boxes.areSame(source, target)
                 && element(source).stream()
-                        .allMatch(
-                                from ->
-                                        element(target).stream()
-                                                .allMatch(
-                                                        to ->
-                                                                !addsNulls(from, to)
-                                                                        || isMergeable(from, to)));
+                        .allMatch(from ->
+                                element(target).stream()
+                                        .allMatch(to ->
+                                                !addsNulls(from, to) || isMergeable(from, to)));
     }
 
     /** Whether the source may have null elements, at any depth, where the target may not. */

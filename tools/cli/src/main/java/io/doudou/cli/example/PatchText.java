@@ -38,10 +38,8 @@ final class PatchText {
         this.nulls = new NullElements(boxes, names);
         this.isMergePatch =
                 method.getParameters().stream()
-                        .flatMap(
-                                each ->
-                                        JsonValues.text(each.getAnnotationMirrors(), "Body")
-                                                .stream())
+                        .flatMap(each ->
+                                JsonValues.text(each.getAnnotationMirrors(), "Body").stream())
                         .anyMatch(each -> each.contains("merge-patch+json"));
     }
 
@@ -86,10 +84,9 @@ final class PatchText {
                         ? merged(value, component, kept, depth)
                         : Optional.<Expression>empty();
         return merged.map(each -> unlessNull(sent, component, kept, each))
-                .or(
-                        () ->
-                                replaced(sent, component, kept)
-                                        .map(each -> reported(each, component, kept)));
+                .or(() ->
+                        replaced(sent, component, kept)
+                                .map(each -> reported(each, component, kept)));
     }
 
     /** Lets the mock warn when a merge patch replaces an object. */

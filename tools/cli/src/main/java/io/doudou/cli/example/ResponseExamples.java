@@ -54,11 +54,10 @@ public final class ResponseExamples {
         values(operation.at("responses"))
                 .limit(1)
                 .flatMap(response -> values(response.at("content")).limit(1))
-                .flatMap(
-                        media ->
-                                Stream.concat(
-                                        Stream.of(media.at("example")),
-                                        values(media.at("examples")).map(it -> it.at("value"))))
+                .flatMap(media ->
+                        Stream.concat(
+                                Stream.of(media.at("example")),
+                                values(media.at("examples")).map(it -> it.at("value"))))
                 .filter(it -> !it.isNull() && JsonValues.size(it) <= VALUES_MAX)
                 .findFirst()
                 .ifPresent(it -> byMethod.put(operation.at("operationId").text(), it));
@@ -102,10 +101,8 @@ public final class ResponseExamples {
     private Optional<Json> found(String path, Predicate<TypeMirror> isWanted) {
         return methods.stream()
                 .filter(it -> isGet(it, path))
-                .flatMap(
-                        it ->
-                                of(it).stream()
-                                        .flatMap(json -> parts(it.getReturnType(), json, isWanted)))
+                .flatMap(it ->
+                        of(it).stream().flatMap(json -> parts(it.getReturnType(), json, isWanted)))
                 .filter(it -> JsonValues.size(it) <= STORED_VALUES_MAX)
                 .findFirst();
     }

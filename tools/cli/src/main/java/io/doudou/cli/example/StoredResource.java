@@ -135,10 +135,8 @@ public record StoredResource(
         boxes.element(result).ifPresent(type -> types.addAll(type.getPermittedSubclasses()));
         return method.getParameters().stream()
                 .filter(each -> each.getSimpleName().contentEquals(path.group(2)))
-                .flatMap(
-                        id ->
-                                types.stream()
-                                        .flatMap(type -> of(path.group(1), type, id, boxes, names)))
+                .flatMap(id ->
+                        types.stream().flatMap(type -> of(path.group(1), type, id, boxes, names)))
                 .findFirst();
     }
 
@@ -167,10 +165,9 @@ public record StoredResource(
         boolean isOfType = variable.regionMatches(true, 0, type, 0, type.length());
         var rest = isOfType ? variable.substring(type.length()) : variable;
         return Stream.of(variable, isId || rest.isEmpty() ? "id" : decapitalised(rest))
-                .<RecordComponentElement>flatMap(
-                        name ->
-                                record.getRecordComponents().stream()
-                                        .filter(each -> each.getSimpleName().contentEquals(name)))
+                .<RecordComponentElement>flatMap(name ->
+                        record.getRecordComponents().stream()
+                                .filter(each -> each.getSimpleName().contentEquals(name)))
                 .filter(each -> boxes.areSame(each.asType(), id.asType()))
                 .filter(each -> KEYS.contains(boxes.name(each.asType())))
                 .findFirst();

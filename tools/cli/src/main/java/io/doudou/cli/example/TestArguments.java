@@ -96,10 +96,9 @@ final class TestArguments {
     boolean hasParts(TypeMirror type) {
         return CONTAINERS.contains(boxes.name(type))
                 || boxes.element(type)
-                        .filter(
-                                it ->
-                                        it.getKind() == ElementKind.RECORD
-                                                || !it.getPermittedSubclasses().isEmpty())
+                        .filter(it ->
+                                it.getKind() == ElementKind.RECORD
+                                        || !it.getPermittedSubclasses().isEmpty())
                         .isPresent();
     }
 
@@ -185,11 +184,8 @@ final class TestArguments {
         return Optional.of(element(place))
                 .filter(_ -> needsOne && limits.minSize() <= 1 && limits.maxSize() >= 1)
                 .flatMap(this::value)
-                .map(
-                        it ->
-                                factoryCall(
-                                        "java.util.Map",
-                                        List.of(Expression.text("\"example\""), it)))
+                .map(it ->
+                        factoryCall("java.util.Map", List.of(Expression.text("\"example\""), it)))
                 .or(() -> empty(place, "java.util.Map"));
     }
 

@@ -94,23 +94,15 @@ final class TestAssertions {
         }
         if (example.isPresent()
                 || stores.stream()
-                        .anyMatch(
-                                each ->
-                                        declared.one(each).isPresent()
-                                                || !declared.listed(each).isEmpty())) {
+                        .anyMatch(each ->
+                                declared.one(each).isPresent()
+                                        || !declared.listed(each).isEmpty())) {
             return boxes.components(type).stream()
-                    .flatMap(
-                            each ->
-                                    requestedKey(each)
-                                            .map(
-                                                    key ->
-                                                            equal(
-                                                                    key,
-                                                                    RESULT
-                                                                            + "."
-                                                                            + each.getSimpleName()
-                                                                            + "()"))
-                                            .stream())
+                    .flatMap(each ->
+                            requestedKey(each)
+                                    .map(key ->
+                                            equal(key, RESULT + "." + each.getSimpleName() + "()"))
+                                    .stream())
                     .toList();
         }
         if (isCompared(type) || isContainerOfCompared(type)) {
@@ -137,12 +129,11 @@ final class TestAssertions {
         return IntStream.range(0, components.size())
                 .filter(i -> isReturned(components.get(i)))
                 .boxed()
-                .flatMap(
-                        i ->
-                                exactly(
-                                        components.get(i).asType(),
-                                        value.arguments().get(i),
-                                        path + "." + components.get(i).getSimpleName() + "()"));
+                .flatMap(i ->
+                        exactly(
+                                components.get(i).asType(),
+                                value.arguments().get(i),
+                                path + "." + components.get(i).getSimpleName() + "()"));
     }
 
     private static boolean isReturned(RecordComponentElement component) {
@@ -188,10 +179,8 @@ final class TestAssertions {
         var actual = path + "." + name + "()";
         if (isCompared(component.asType())) {
             return expected(owner, component)
-                    .filter(
-                            value ->
-                                    sent.getOrDefault(name, List.of()).stream()
-                                            .allMatch(value::equals))
+                    .filter(value ->
+                            sent.getOrDefault(name, List.of()).stream().allMatch(value::equals))
                     .map(value -> equal(value, actual))
                     .stream();
         }
@@ -221,10 +210,8 @@ final class TestAssertions {
         return stores.stream()
                 .filter(each -> each.isIn(route))
                 .findFirst()
-                .filter(
-                        each ->
-                                each.key().equals(key)
-                                        && route.template().equals(each.path() + "/{}"))
+                .filter(each ->
+                        each.key().equals(key) && route.template().equals(each.path() + "/{}"))
                 .filter(each -> boxes.areSame(each.type(), method.getReturnType()))
                 .map(each -> route.variable(each.path()));
     }

@@ -90,10 +90,8 @@ final class TestMethodText {
                 || parameter.getAnnotationMirrors().stream()
                         .flatMap(each -> each.getElementValues().values().stream())
                         .map(each -> String.valueOf(each.getValue()).toLowerCase(Locale.ROOT))
-                        .anyMatch(
-                                it ->
-                                        loginNames.contains(it)
-                                                || HTTP_HEADERS.matcher(it).matches());
+                        .anyMatch(it ->
+                                loginNames.contains(it) || HTTP_HEADERS.matcher(it).matches());
     }
 
     /** The value as it appears in a path: a string, an integer or the name of an enum constant. */

@@ -252,10 +252,9 @@ public final class Features {
     /** The feature that brings a Java package. */
     public static Optional<Feature> bringing(String packageName) {
         return ALL.stream()
-                .filter(
-                        feature ->
-                                feature.packages().stream()
-                                        .anyMatch(own -> (packageName + ".").startsWith(own + ".")))
+                .filter(feature ->
+                        feature.packages().stream()
+                                .anyMatch(own -> (packageName + ".").startsWith(own + ".")))
                 .findFirst();
     }
 

@@ -44,14 +44,13 @@ record Acceptance(Map<String, String> files) {
         var labels = Hazard.all().stream().map(Hazard::label).toList();
         return files.entrySet().stream()
                 .filter(it -> !labels.contains(it.getKey().replaceFirst(":.*", "")))
-                .map(
-                        it ->
-                                "%s in %s names %s, which is none of the possible findings: %s"
-                                        .formatted(
-                                                ShippedSettings.ACCEPT,
-                                                it.getValue(),
-                                                it.getKey(),
-                                                String.join(", ", labels)))
+                .map(it ->
+                        "%s in %s names %s, which is none of the possible findings: %s"
+                                .formatted(
+                                        ShippedSettings.ACCEPT,
+                                        it.getValue(),
+                                        it.getKey(),
+                                        String.join(", ", labels)))
                 .toList();
     }
 }

@@ -47,15 +47,12 @@ final class ProjectFacts {
     private static boolean hasOpenRegistration(Contract contract) {
         return contract.sections().stream()
                 .filter(it -> it.name().equals("accounts"))
-                .filter(
-                        it ->
-                                it.type("NewAccount")
-                                        .filter(record -> record.members().size() == 2)
-                                        .isPresent())
+                .filter(it ->
+                        it.type("NewAccount")
+                                .filter(record -> record.members().size() == 2)
+                                .isPresent())
                 .flatMap(it -> it.operations().stream())
-                .anyMatch(
-                        it ->
-                                it.name().equals("register")
-                                        && it.get(Attribute.ACCESS).equals("anyone"));
+                .anyMatch(it ->
+                        it.name().equals("register") && it.get(Attribute.ACCESS).equals("anyone"));
     }
 }

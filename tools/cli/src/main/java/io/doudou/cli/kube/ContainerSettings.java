@@ -90,12 +90,11 @@ final class ContainerSettings {
             return Optional.empty();
         }
         return tree.objects("ConfigMap").stream()
-                .filter(
-                        it ->
-                                it.at("metadata", "labels")
-                                        .at(SettingsStamp.LIVE_LABEL)
-                                        .text()
-                                        .equals("true"))
+                .filter(it ->
+                        it.at("metadata", "labels")
+                                .at(SettingsStamp.LIVE_LABEL)
+                                .text()
+                                .equals("true"))
                 .map(it -> it.at("data"))
                 .filter(data -> data.has(name))
                 .findFirst()

@@ -99,11 +99,9 @@ public final class DeclaredOptions implements AutoCloseable {
     /** The keys of the project's own options that need a value. */
     List<String> required() {
         return own.stream()
-                .filter(
-                        it ->
-                                RequiredOption.is(
-                                        property(it, "fallback"),
-                                        text -> mistake(it, text, "").isEmpty()))
+                .filter(it ->
+                        RequiredOption.is(
+                                property(it, "fallback"), text -> mistake(it, text, "").isEmpty()))
                 .map(it -> property(it, "key").toString())
                 .distinct()
                 .sorted()
@@ -127,16 +125,15 @@ public final class DeclaredOptions implements AutoCloseable {
      */
     List<String> mistakes(Map<String, String> values, UnaryOperator<String> origin) {
         var mistakes = new ArrayList<String>();
-        values.forEach(
-                (name, value) -> {
-                    var found =
-                            byKey.getOrDefault(name, List.of()).stream()
-                                    .map(it -> mistake(it, value, origin.apply(name)))
-                                    .toList();
-                    if (!value.isBlank() && found.stream().allMatch(Optional::isPresent)) {
-                        found.stream().flatMap(Optional::stream).limit(1).forEach(mistakes::add);
-                    }
-                });
+        values.forEach((name, value) -> {
+            var found =
+                    byKey.getOrDefault(name, List.of()).stream()
+                            .map(it -> mistake(it, value, origin.apply(name)))
+                            .toList();
+            if (!value.isBlank() && found.stream().allMatch(Optional::isPresent)) {
+                found.stream().flatMap(Optional::stream).limit(1).forEach(mistakes::add);
+            }
+        });
         return mistakes;
     }
 

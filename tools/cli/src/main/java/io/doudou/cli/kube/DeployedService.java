@@ -173,23 +173,21 @@ public final class DeployedService {
         var live = kubectl.get(file.objects().stream().filter(KubeObject::isWorkload).toList());
         var _ = workloads(live);
         return SystemMember.of(live)
-                .orElseThrow(
-                        () ->
-                                new Failure(
-                                        "%s has no identity in a system; if it belongs to one, deploy it with this release first"
-                                                .formatted(service)));
+                .orElseThrow(() ->
+                        new Failure(
+                                "%s has no identity in a system; if it belongs to one, deploy it with this release first"
+                                        .formatted(service)));
     }
 
     private List<KubeObject> checkedObjects(Request request, boolean isDryRun) {
         var objects =
                 request.system()
                         .filter(_ -> !file.isRendered())
-                        .map(
-                                it ->
-                                        it.objects(
-                                                file,
-                                                PodSettings.ofProfile(
-                                                        request.project(), request.environment())))
+                        .map(it ->
+                                it.objects(
+                                        file,
+                                        PodSettings.ofProfile(
+                                                request.project(), request.environment())))
                         .orElse(file.objects());
         new DeploymentChecks(file, service, request, terminal)
                 .ofCluster(objects, kubectl, isDryRun);
@@ -241,14 +239,11 @@ public final class DeployedService {
         var history = history(file.objects(), staysDeployed);
         var plan = new Plan(file.objects(), history, ownership, KeptEdits.AS_BEFORE, kubectl);
         Environment.at(file.path())
-                .ifPresent(
-                        chosen ->
-                                plan.existing().stream()
-                                        .filter(KubeObject::isWorkload)
-                                        .forEach(
-                                                it ->
-                                                        DeploymentChecks.requireEnvironment(
-                                                                it, chosen, kubectl)));
+                .ifPresent(chosen ->
+                        plan.existing().stream()
+                                .filter(KubeObject::isWorkload)
+                                .forEach(it ->
+                                        DeploymentChecks.requireEnvironment(it, chosen, kubectl)));
         return plan;
     }
 
@@ -344,14 +339,13 @@ public final class DeployedService {
         var present = plan(true);
         if (!present.history().exists()) {
             withoutHistory(present)
-                    .forEach(
-                            it ->
-                                    terminal.line(
-                                            kubectl.text(
-                                                    "rollout",
-                                                    "undo",
-                                                    it.reference(),
-                                                    "--dry-run=client")));
+                    .forEach(it ->
+                            terminal.line(
+                                    kubectl.text(
+                                            "rollout",
+                                            "undo",
+                                            it.reference(),
+                                            "--dry-run=client")));
         } else if (!new Reconciliation(rollback(present), true, kubectl, terminal).show()) {
             terminal.line("The cluster matches the last revision that worked.");
         }
@@ -376,15 +370,12 @@ public final class DeployedService {
             nameReadmitted(plan);
         }
         plan.existing().stream()
-                .filter(
-                        it ->
-                                it.is("ConfigMap")
-                                        && !SettingsStamp.isLive(it)
-                                        && !it.name().equals(service + "-lists"))
-                .forEach(
-                        live ->
-                                nameRestoredSettings(
-                                        live, live.findIn(plan.wanted()).orElseThrow()));
+                .filter(it ->
+                        it.is("ConfigMap")
+                                && !SettingsStamp.isLive(it)
+                                && !it.name().equals(service + "-lists"))
+                .forEach(live ->
+                        nameRestoredSettings(live, live.findIn(plan.wanted()).orElseThrow()));
         return plan;
     }
 
@@ -464,11 +455,9 @@ public final class DeployedService {
         var removable = removable(plan);
         plan.existing().stream()
                 .filter(it -> !it.isIn(removable))
-                .forEach(
-                        it ->
-                                terminal.warning(
-                                        Ownership.describe(it)
-                                                + " stays, because others own or use it"));
+                .forEach(it ->
+                        terminal.warning(
+                                Ownership.describe(it) + " stays, because others own or use it"));
         for (var workload : removable.stream().filter(KubeObject::isWorkload).toList()) {
             var callers = RunningPrograms.beside(workload, kubectl).callersOf(workload);
             if (!callers.isEmpty()) {

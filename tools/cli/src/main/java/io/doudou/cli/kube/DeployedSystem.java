@@ -130,10 +130,8 @@ public record DeployedSystem(
         var ofAnyCaller = Set.of(Trait.UNKNOWN_CALLS);
         var callee = without(program, program.calls(), Set.of(Trait.ISSUER));
         return model.programs().stream()
-                .filter(
-                        it ->
-                                it.equals(program)
-                                        || mayReach(without(it, Set.of(), ofAnyCaller), callee))
+                .filter(it ->
+                        it.equals(program) || mayReach(without(it, Set.of(), ofAnyCaller), callee))
                 .map(this::nameOf)
                 .toList();
     }
@@ -202,10 +200,9 @@ public record DeployedSystem(
         return model.programs().stream()
                 .filter(it -> it.admits().contains(program.name()))
                 .filter(it -> !WiredPods.programsIn(callers.apply(it)).contains(program.name()))
-                .map(
-                        it ->
-                                "%s has your own key, so %s refuses it until its %s has the public key"
-                                        .formatted(program.name(), it.name(), key))
+                .map(it ->
+                        "%s has your own key, so %s refuses it until its %s has the public key"
+                                .formatted(program.name(), it.name(), key))
                 .toList();
     }
 
@@ -238,10 +235,9 @@ public record DeployedSystem(
             var running = live.stream().filter(it -> it.name().equals(nameOf(other))).toList();
             if (!later.contains(other) && SystemMember.of(running).isPresent()) {
                 lack(other, running.getFirst())
-                        .map(
-                                it ->
-                                        "%s was deployed without %s; push and deploy it from a commit that has both"
-                                                .formatted(other.name(), it))
+                        .map(it ->
+                                "%s was deployed without %s; push and deploy it from a commit that has both"
+                                        .formatted(other.name(), it))
                         .ifPresent(warnings::add);
             }
             if (running.isEmpty() && model.unprotectedSubscribersOf(program).contains(other)) {
@@ -281,14 +277,11 @@ public record DeployedSystem(
                         .toList()) {
             model.programs().stream()
                     .filter(it -> !it.equals(program))
-                    .flatMap(
-                            it ->
-                                    new DeployedSystem(model, it, homes)
-                                            .lack(program, workload).stream())
-                    .map(
-                            it ->
-                                    "the files of %s lack %s; run: %s render"
-                                            .formatted(name(), it, command))
+                    .flatMap(it ->
+                            new DeployedSystem(model, it, homes).lack(program, workload).stream())
+                    .map(it ->
+                            "the files of %s lack %s; run: %s render"
+                                    .formatted(name(), it, command))
                     .forEach(warnings::add);
         }
         return warnings;
@@ -307,14 +300,13 @@ public record DeployedSystem(
                                     + Pattern.quote(nameOf(other))
                                     + "(-headless)?(\\.[\\w-]+\\.svc[\\w.]*)?(?![\\w.-])");
             var service = other.services().stream().sorted().findFirst().orElse(other.name());
-            settings.forEach(
-                    (key, value) -> {
-                        if (address.matcher(value).find()) {
-                            warnings.add(
-                                    "%s has the address of %s, whose policy does not admit %s; add to its doudou.contract: also calls %s"
-                                            .formatted(key, other.name(), program.name(), service));
-                        }
-                    });
+            settings.forEach((key, value) -> {
+                if (address.matcher(value).find()) {
+                    warnings.add(
+                            "%s has the address of %s, whose policy does not admit %s; add to its doudou.contract: also calls %s"
+                                    .formatted(key, other.name(), program.name(), service));
+                }
+            });
         }
         return warnings;
     }

@@ -42,12 +42,11 @@ record DeploymentChecks(
 
     private void requireCurrent(Environment environment) {
         if (file.objects().stream()
-                .anyMatch(
-                        it ->
-                                it.container(service)
-                                        .at("image")
-                                        .text()
-                                        .startsWith(Rendering.NO_REGISTRY))) {
+                .anyMatch(it ->
+                        it.container(service)
+                                .at("image")
+                                .text()
+                                .startsWith(Rendering.NO_REGISTRY))) {
             throw new Failure(
                     "%s has no image yet; run: %s push -r REPOSITORY"
                             .formatted(service, environment.command()));
@@ -88,13 +87,12 @@ record DeploymentChecks(
         var system = SystemMember.of(wanted).map(SystemMember::system);
         var related =
                 kubectl.workloads().stream()
-                        .filter(
-                                it ->
-                                        it.name().equals(service)
-                                                || (system.isPresent()
-                                                        && SystemMember.of(List.of(it))
-                                                                .map(SystemMember::system)
-                                                                .equals(system)))
+                        .filter(it ->
+                                it.name().equals(service)
+                                        || (system.isPresent()
+                                                && SystemMember.of(List.of(it))
+                                                        .map(SystemMember::system)
+                                                        .equals(system)))
                         .toList();
         var own = related.stream().filter(it -> it.name().equals(service)).toList();
         if (!file.isRendered()) {
@@ -138,17 +136,15 @@ record DeploymentChecks(
     /** The running pods have the user's edits of that file, or are another environment. */
     private void requireNoManifest(Environment chosen) {
         Manifests.existing(chosen.home(), service, request.environment())
-                .ifPresent(
-                        manifest -> {
-                            throw new Failure(
-                                    "the %s in this namespace was deployed from %s, whose edits the environment %s may lack"
-                                            .formatted(
-                                                    service, manifest.getFileName(), chosen.name()),
-                                    List.of(
-                                            "  For a second environment, choose another namespace.",
-                                            "  To move this one, see the differences with"
-                                                    + " --dry-run, carry them over, and delete the"
-                                                    + " file."));
-                        });
+                .ifPresent(manifest -> {
+                    throw new Failure(
+                            "the %s in this namespace was deployed from %s, whose edits the environment %s may lack"
+                                    .formatted(service, manifest.getFileName(), chosen.name()),
+                            List.of(
+                                    "  For a second environment, choose another namespace.",
+                                    "  To move this one, see the differences with"
+                                            + " --dry-run, carry them over, and delete the"
+                                            + " file."));
+                });
     }
 }

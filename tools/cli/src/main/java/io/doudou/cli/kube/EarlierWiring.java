@@ -61,14 +61,9 @@ record EarlierWiring(String service) {
         objects.replaceAll(it -> it.isWorkload() ? withoutSources(it) : it);
         present.stream()
                 .filter(it -> it.is("NetworkPolicy") && it.name().matches(".*\\.(inbound|to\\..*)"))
-                .map(
-                        it ->
-                                WiredPods.derived(
-                                                "networking.k8s.io/v1",
-                                                it.kind(),
-                                                it.name(),
-                                                service)
-                                        .with(it.json().at("spec"), "spec"))
+                .map(it ->
+                        WiredPods.derived("networking.k8s.io/v1", it.kind(), it.name(), service)
+                                .with(it.json().at("spec"), "spec"))
                 .forEach(objects::add);
         return new WiredPods(member.get(), service, variables(revision)).in(objects);
     }
@@ -77,14 +72,11 @@ record EarlierWiring(String service) {
         var variables = new TreeMap<String, String>();
         for (var source : List.of(configMap(), secret())) {
             source.findIn(revision)
-                    .ifPresent(
-                            it ->
-                                    it.json()
-                                            .at("data")
-                                            .members()
-                                            .forEach(
-                                                    (name, value) ->
-                                                            variables.put(name, value.text())));
+                    .ifPresent(it ->
+                            it.json()
+                                    .at("data")
+                                    .members()
+                                    .forEach((name, value) -> variables.put(name, value.text())));
         }
         return variables;
     }

@@ -92,11 +92,10 @@ final class FieldManagers {
     /** The keys of a ConfigMap whose values others have written last, and the applier has not. */
     static List<String> editedKeys(KubeObject live) {
         return live.json().at("data").members().keySet().stream()
-                .filter(
-                        key ->
-                                entries(live).stream()
-                                        .filter(FieldManagers::isApplier)
-                                        .noneMatch(it -> it.at(FIELDS, "f:data").has("f:" + key)))
+                .filter(key ->
+                        entries(live).stream()
+                                .filter(FieldManagers::isApplier)
+                                .noneMatch(it -> it.at(FIELDS, "f:data").has("f:" + key)))
                 .toList();
     }
 

@@ -140,19 +140,17 @@ final class FittedSettings {
         return settings.shipped().keySet().stream()
                 .filter(it -> settings.isChosen(it) && !settings.origin(it).startsWith("../"))
                 .filter(it -> !it.startsWith("GDD_") && !names.contains(it) && isOfAnother.test(it))
-                .map(
-                        it ->
-                                "%s is in the profile of %s, but only another service declares it"
-                                        .formatted(it, Manifests.serviceName(environment.home())));
+                .map(it ->
+                        "%s is in the profile of %s, but only another service declares it"
+                                .formatted(it, Manifests.serviceName(environment.home())));
     }
 
     private Stream<String> unexpanded() {
         return settings.shipped().keySet().stream()
                 .filter(it -> VARIABLE.matcher(settings.value(it)).find())
-                .map(
-                        it ->
-                                "%s (from %s) ships with the text ${...}, because settings expand no variables"
-                                        .formatted(it, settings.origin(it)));
+                .map(it ->
+                        "%s (from %s) ships with the text ${...}, because settings expand no variables"
+                                .formatted(it, settings.origin(it)));
     }
 
     private List<String> missing(DeclaredOptions options) {
@@ -173,15 +171,13 @@ final class FittedSettings {
         var names = options.names();
         return settings.names().stream()
                 .filter(name -> !isPlain(name) && settings.origin(name).startsWith("../"))
-                .filter(
-                        name ->
-                                switch (name) {
-                                    case SIGNING_KEYS ->
-                                            system.filter(DeployedSystem::hasOtherIssuer)
-                                                    .isPresent();
-                                    case PodSettings.DATABASE -> !program.project().usesDatabase();
-                                    default -> !names.contains(name) && isOfAnother.test(name);
-                                })
+                .filter(name ->
+                        switch (name) {
+                            case SIGNING_KEYS ->
+                                    system.filter(DeployedSystem::hasOtherIssuer).isPresent();
+                            case PodSettings.DATABASE -> !program.project().usesDatabase();
+                            default -> !names.contains(name) && isOfAnother.test(name);
+                        })
                 .collect(Collectors.toSet());
     }
 

@@ -43,10 +43,9 @@ final class GossipKeyRotation {
         }
         var behind =
                 readers.stream()
-                        .filter(
-                                it ->
-                                        !SettingsStamp.isCurrent(it, secret)
-                                                || !new Workload(it.json()).isComplete())
+                        .filter(it ->
+                                !SettingsStamp.isCurrent(it, secret)
+                                        || !new Workload(it.json()).isComplete())
                         .map(KubeObject::name)
                         .toList();
         if (!behind.isEmpty()) {

@@ -116,11 +116,10 @@ record History(
                 revision ->
                         images(revision).contains(image)
                                 && settings.findIn(revision)
-                                        .filter(
-                                                it ->
-                                                        it.json()
-                                                                .at("data")
-                                                                .equals(settings.json().at("data")))
+                                        .filter(it ->
+                                                it.json()
+                                                        .at("data")
+                                                        .equals(settings.json().at("data")))
                                         .isPresent();
         return !hasThem.test(lastWorking()) && revisions.stream().anyMatch(hasThem);
     }

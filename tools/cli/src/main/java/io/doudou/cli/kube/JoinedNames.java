@@ -59,24 +59,20 @@ record JoinedNames(String front, Map<String, Map<String, String>> programs) {
     /** All variables of the process. */
     Map<String, String> variables() {
         var variables = new TreeMap<String, String>();
-        programs.forEach(
-                (program, own) ->
-                        own.forEach(
-                                (name, value) ->
-                                        of(program, name)
-                                                .ifPresent(it -> variables.put(it, value))));
+        programs.forEach((program, own) ->
+                own.forEach((name, value) ->
+                        of(program, name).ifPresent(it -> variables.put(it, value))));
         return variables;
     }
 
     /** The values of each program that the process gets in some form. */
     Map<String, Map<String, String>> kept() {
         var kept = new TreeMap<String, Map<String, String>>();
-        programs.forEach(
-                (program, own) -> {
-                    var copy = new TreeMap<>(own);
-                    copy.keySet().removeIf(name -> of(program, name).isEmpty());
-                    kept.put(program, copy);
-                });
+        programs.forEach((program, own) -> {
+            var copy = new TreeMap<>(own);
+            copy.keySet().removeIf(name -> of(program, name).isEmpty());
+            kept.put(program, copy);
+        });
         return kept;
     }
 }

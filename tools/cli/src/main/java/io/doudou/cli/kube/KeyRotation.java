@@ -104,11 +104,10 @@ record KeyRotation(SystemMember member, Kubectl kubectl, Terminal terminal, Roll
                         .toList();
         var holders =
                 workloads.stream()
-                        .filter(
-                                it ->
-                                        keys.stream().anyMatch(it.podSpec().compact()::contains)
-                                                || SettingsStamp.sources(List.of(it)).stream()
-                                                        .anyMatch(source -> source.isIn(copies)))
+                        .filter(it ->
+                                keys.stream().anyMatch(it.podSpec().compact()::contains)
+                                        || SettingsStamp.sources(List.of(it)).stream()
+                                                .anyMatch(source -> source.isIn(copies)))
                         .map(KubeObject::name)
                         .toList();
         if (!holders.isEmpty()) {

@@ -75,13 +75,12 @@ final class Kustomizations {
         templates.put(
                 environment.folder().resolveSibling(Environment.COMMON), "service-edits.yaml");
         shared.ifPresent(it -> templates.put(it, "system-edits.yaml"));
-        templates.forEach(
-                (folder, template) -> {
-                    var file = folder.resolve(Environment.KUSTOMIZATION);
-                    if (!Files.exists(file)) {
-                        written.add(write(file, fill(template, values)));
-                    }
-                });
+        templates.forEach((folder, template) -> {
+            var file = folder.resolve(Environment.KUSTOMIZATION);
+            if (!Files.exists(file)) {
+                written.add(write(file, fill(template, values)));
+            }
+        });
         system.ifPresent(it -> written.add(writeIndex(it, environment)));
         return written;
     }

@@ -38,11 +38,8 @@ record LiveSwitches(Plan plan) {
         for (var wanted : plan.toApply().stream().filter(SettingsStamp::isLive).toList()) {
             var live = wanted.findIn(plan.existing()).orElse(wanted);
             live.json().at("data").members().keySet().stream()
-                    .filter(
-                            key ->
-                                    !live.json()
-                                            .at("data", key)
-                                            .equals(wanted.json().at("data", key)))
+                    .filter(key ->
+                            !live.json().at("data", key).equals(wanted.json().at("data", key)))
                     .filter(key -> test.holds(live, wanted, key))
                     .forEach(names::add);
         }

@@ -93,10 +93,9 @@ public final class MachineSettings {
         var mistakes = new ArrayList<>(missing(settings, program));
         settings.leftAtHome().stream()
                 .filter(PROTECTION.asMatchPredicate())
-                .map(
-                        it ->
-                                "only .env sets %s; set it in %s, even if to nothing"
-                                        .formatted(it, settings.profileFile()))
+                .map(it ->
+                        "only .env sets %s; set it in %s, even if to nothing"
+                                .formatted(it, settings.profileFile()))
                 .forEach(mistakes::add);
         if (!mistakes.isEmpty()) {
             throw new Failure(
@@ -138,10 +137,8 @@ public final class MachineSettings {
                 .distinct()
                 .filter(name -> !name.equals(PodSettings.MANAGE_PASS))
                 .filter(name -> !name.equals(PodSettings.GOSSIP_KEY))
-                .forEach(
-                        name ->
-                                sentences.add(
-                                        name + " needs a value of its own; set it in " + file));
+                .forEach(name ->
+                        sentences.add(name + " needs a value of its own; set it in " + file));
         var url = program.values().getOrDefault(PodSettings.DATABASE, "");
         if (program.built().project().usesDatabase() && LocalPostgres.database(url).isPresent()) {
             sentences.add(

@@ -90,14 +90,13 @@ final class ManifestText {
     private void divide(Set<String> declared) {
         secrets.addAll(settings.examples());
         settings.shipped()
-                .forEach(
-                        (name, value) -> {
-                            if (declared.contains(name) && !settings.looksSecret(name)) {
-                                nonSecret.put(name, value);
-                            } else {
-                                secrets.add(name);
-                            }
-                        });
+                .forEach((name, value) -> {
+                    if (declared.contains(name) && !settings.looksSecret(name)) {
+                        nonSecret.put(name, value);
+                    } else {
+                        secrets.add(name);
+                    }
+                });
     }
 
     /** Moves the live options out of the ConfigMap whose changes replace the pods. */

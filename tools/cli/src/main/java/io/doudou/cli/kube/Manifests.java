@@ -170,11 +170,10 @@ public final class Manifests {
         var paths =
                 settings.shipped().keySet().stream()
                         .filter(name -> name.endsWith(PodSettings.FILE))
-                        .map(
-                                name ->
-                                        name
-                                                + " is shipped as a path; mount the file there,"
-                                                + " under volumes and volumeMounts");
+                        .map(name ->
+                                name
+                                        + " is shipped as a path; mount the file there,"
+                                        + " under volumes and volumeMounts");
         return Stream.concat(local, paths).toList();
     }
 
@@ -255,10 +254,9 @@ public final class Manifests {
     public static Optional<String> comingName(Path project) {
         return Optional.of(serviceName(project, true))
                 .filter(name -> !name.equals(serviceName(project)))
-                .map(
-                        name ->
-                                "with doudou.defaults %s, the package and the image are named %s, as in @Service"
-                                        .formatted(StricterRule.DECLARED_NAME.since(), name));
+                .map(name ->
+                        "with doudou.defaults %s, the package and the image are named %s, as in @Service"
+                                .formatted(StricterRule.DECLARED_NAME.since(), name));
     }
 
     private static String serviceName(Path project, boolean asDeclared) {
@@ -287,13 +285,11 @@ public final class Manifests {
                         .filter(file -> file.matches(".*_(deployment|statefulset)\\.yaml"))
                         .toList();
         return names.stream()
-                .filter(
-                        name ->
-                                files.isEmpty()
-                                        ? names.size() == 1
-                                        : files.stream()
-                                                .anyMatch(
-                                                        file -> file.startsWith(label(name) + "_")))
+                .filter(name ->
+                        files.isEmpty()
+                                ? names.size() == 1
+                                : files.stream()
+                                        .anyMatch(file -> file.startsWith(label(name) + "_")))
                 .findFirst();
     }
 

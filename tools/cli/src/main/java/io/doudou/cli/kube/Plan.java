@@ -97,10 +97,8 @@ final class Plan {
     /** Whether an object has settings that were added by hand, and that stay. */
     boolean keepsEdits(KubeObject object) {
         return object.findIn(live)
-                .filter(
-                        it ->
-                                kept == KeptEdits.ALL
-                                        || (kept == KeptEdits.AS_BEFORE && hasKeptEdits(it)))
+                .filter(it ->
+                        kept == KeptEdits.ALL || (kept == KeptEdits.AS_BEFORE && hasKeptEdits(it)))
                 .filter(it -> !FieldManagers.strayNames(it, object).isEmpty())
                 .isPresent();
     }
@@ -125,11 +123,8 @@ final class Plan {
             case Json.Elements(var elements) ->
                     elements.size() == whole.elements().size()
                             && IntStream.range(0, elements.size())
-                                    .allMatch(
-                                            i ->
-                                                    contains(
-                                                            whole.elements().get(i),
-                                                            elements.get(i)));
+                                    .allMatch(i ->
+                                            contains(whole.elements().get(i), elements.get(i)));
             case Json.Text _, Json.Literal _ -> part.isNull() || part.equals(whole);
         };
     }
@@ -137,13 +132,12 @@ final class Plan {
     /** The objects that are no longer wanted, and that no wanted pod needs. */
     List<KubeObject> obsolete() {
         var needed = new ArrayList<>(SettingsStamp.sources(wanted));
-        wanted.forEach(
-                it ->
-                        needed.add(
-                                KubeObject.named(
-                                        "v1",
-                                        "ServiceAccount",
-                                        it.podSpec().at("serviceAccountName").text())));
+        wanted.forEach(it ->
+                needed.add(
+                        KubeObject.named(
+                                "v1",
+                                "ServiceAccount",
+                                it.podSpec().at("serviceAccountName").text())));
         return live.stream()
                 .filter(it -> !it.isIn(wanted) && !it.isIn(needed) && (isOwn(it) || isRival(it)))
                 .toList();
@@ -155,11 +149,8 @@ final class Plan {
         return object.isWorkload()
                 && wanted.stream()
                         .filter(it -> it.isWorkload() && it.name().equals(object.name()))
-                        .anyMatch(
-                                it ->
-                                        contains(
-                                                labels,
-                                                it.json().at("spec", "selector", "matchLabels")));
+                        .anyMatch(it ->
+                                contains(labels, it.json().at("spec", "selector", "matchLabels")));
     }
 
     /** Stops if an object of another owner would be changed or deleted. */
@@ -225,11 +216,10 @@ final class Plan {
         return predecessor.isWorkload()
                 || predecessor.isIn(history.deployed())
                 || live.stream()
-                        .anyMatch(
-                                it ->
-                                        it.json()
-                                                .at("spec", "serviceName")
-                                                .text()
-                                                .equals(predecessor.name()));
+                        .anyMatch(it ->
+                                it.json()
+                                        .at("spec", "serviceName")
+                                        .text()
+                                        .equals(predecessor.name()));
     }
 }

@@ -167,11 +167,8 @@ final class PodSecrets {
      */
     private Stream<String> imported() {
         return settings.shipped().keySet().stream()
-                .filter(
-                        name ->
-                                !isRendered
-                                        && settings.looksSecret(name)
-                                        && !manifest.provides(name));
+                .filter(name ->
+                        !isRendered && settings.looksSecret(name) && !manifest.provides(name));
     }
 
     private Change shared() {
@@ -293,15 +290,13 @@ final class PodSecrets {
                         secret.existing().at("data").members().keySet().stream(),
                         secret.values().keySet().stream())
                 .distinct()
-                .filter(
-                        key ->
-                                manifest.sets(key + PodSettings.FILE)
-                                        && (manifest.sets(key) || manifest.importsSecret()))
-                .forEach(
-                        key ->
-                                terminal.warning(
-                                        "the pods do not read %1$s_FILE while they also get %1$s from the Secret %2$s"
-                                                .formatted(key, secret.name())));
+                .filter(key ->
+                        manifest.sets(key + PodSettings.FILE)
+                                && (manifest.sets(key) || manifest.importsSecret()))
+                .forEach(key ->
+                        terminal.warning(
+                                "the pods do not read %1$s_FILE while they also get %1$s from the Secret %2$s"
+                                        .formatted(key, secret.name())));
     }
 
     private void add(Change secret, String key) {

@@ -53,12 +53,9 @@ public final class PodTunnel implements AutoCloseable {
         data(kubectl, "configmap", service)
                 .forEach((name, value) -> settings.put(name, value.text()));
         data(kubectl, "secret", service)
-                .forEach(
-                        (name, value) ->
-                                settings.put(
-                                        name,
-                                        new String(
-                                                Base64.getDecoder().decode(value.text()), UTF_8)));
+                .forEach((name, value) ->
+                        settings.put(
+                                name, new String(Base64.getDecoder().decode(value.text()), UTF_8)));
         var program =
                 kubectl.program(
                         "port-forward",

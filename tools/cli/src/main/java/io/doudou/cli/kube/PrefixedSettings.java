@@ -41,13 +41,9 @@ public record PrefixedSettings(List<Path> homes, Function<Path, Set<String>> dec
         return settings.names().stream()
                 .filter(name -> homes.stream().anyMatch(it -> name.startsWith(prefixOf(it))))
                 .filter(name -> !settings.origin(name).startsWith("../"))
-                .map(
-                        name ->
-                                "%s (from %s/%s) has no effect; in the file of a service, write it without the prefix"
-                                        .formatted(
-                                                name,
-                                                BuiltSystem.nameOf(home),
-                                                settings.origin(name)))
+                .map(name ->
+                        "%s (from %s/%s) has no effect; in the file of a service, write it without the prefix"
+                                .formatted(name, BuiltSystem.nameOf(home), settings.origin(name)))
                 .toList();
     }
 

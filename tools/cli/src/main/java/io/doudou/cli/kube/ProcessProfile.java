@@ -49,11 +49,9 @@ public final class ProcessProfile {
     public List<String> warnings() {
         boolean hasCluster =
                 programs.values().stream()
-                        .anyMatch(
-                                it ->
-                                        !it.remoteSeeds().isEmpty()
-                                                || !it.value("GDD_REGISTRY")
-                                                        .matches("|memory|gossip"));
+                        .anyMatch(it ->
+                                !it.remoteSeeds().isEmpty()
+                                        || !it.value("GDD_REGISTRY").matches("|memory|gossip"));
         return hasCluster
                 ? List.of(
                         "one process does without GDD_REGISTRY and GDD_MEM_SEED, so it calls other"

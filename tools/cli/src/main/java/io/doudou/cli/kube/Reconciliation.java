@@ -100,20 +100,18 @@ final class Reconciliation {
         objects.forEach(it -> replicas.warning(it).ifPresent(warnings::add));
         plan.obsolete().stream()
                 .filter(replicas::isScaled)
-                .forEach(
-                        it ->
-                                warnings.add(
-                                        "an autoscaler names the "
-                                                + it
-                                                + ", which is removed; change its scaleTargetRef"));
+                .forEach(it ->
+                        warnings.add(
+                                "an autoscaler names the "
+                                        + it
+                                        + ", which is removed; change its scaleTargetRef"));
         plan.history().lastWorking().stream()
                 .filter(it -> !it.isDisposable() && !it.isIn(plan.wanted()))
-                .forEach(
-                        it ->
-                                warnings.add(
-                                        it
-                                                + " is no longer deployed, but may hold data;"
-                                                + " delete it with kubectl"));
+                .forEach(it ->
+                        warnings.add(
+                                it
+                                        + " is no longer deployed, but may hold data;"
+                                        + " delete it with kubectl"));
         return warnings;
     }
 
@@ -128,10 +126,8 @@ final class Reconciliation {
         kubectl.apply(select(it -> it.is("Namespace")));
         for (var object : editable()) {
             object.findIn(plan.existing())
-                    .ifPresent(
-                            live ->
-                                    FieldManagers.prepare(
-                                            live, object, plan.keepsEdits(object), kubectl));
+                    .ifPresent(live ->
+                            FieldManagers.prepare(live, object, plan.keepsEdits(object), kubectl));
         }
         // Other kinds may depend on each other, as a RoleBinding on its Role, and fail a dry run.
         kubectl.validate(editable());
@@ -151,12 +147,10 @@ final class Reconciliation {
         }
         var revision =
                 own.stream()
-                        .map(
-                                it ->
-                                        it.isDisposable()
-                                                ? asInFile(it)
-                                                : it.findIn(plan.wanted())
-                                                        .orElseGet(() -> asInFile(it)));
+                        .map(it ->
+                                it.isDisposable()
+                                        ? asInFile(it)
+                                        : it.findIn(plan.wanted()).orElseGet(() -> asInFile(it)));
         return plan.history().finished(revision.toList(), own);
     }
 

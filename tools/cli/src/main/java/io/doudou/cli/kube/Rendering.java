@@ -94,14 +94,9 @@ public final class Rendering {
         var names = profile.names();
         this.nonSecret =
                 all.stream()
-                        .flatMap(
-                                it ->
-                                        it.nonSecret.stream()
-                                                .flatMap(
-                                                        name ->
-                                                                names
-                                                                        .of(it.folder(), name)
-                                                                        .stream()))
+                        .flatMap(it ->
+                                it.nonSecret.stream()
+                                        .flatMap(name -> names.of(it.folder(), name).stream()))
                         .collect(Collectors.toSet());
         if (settings.isRegistry("memory")) {
             throw new Failure(
@@ -130,10 +125,9 @@ public final class Rendering {
         return together.stream()
                 .filter(it -> !it.environment.equals(environment))
                 .filter(it -> Kustomizations.hasPatches(it.environment))
-                .map(
-                        it ->
-                                "the patches of %s do not apply to the one process; move their settings into its profile, and the rest into the gateway's patches"
-                                        .formatted(it.folder()))
+                .map(it ->
+                        "the patches of %s do not apply to the one process; move their settings into its profile, and the rest into the gateway's patches"
+                                .formatted(it.folder()))
                 .toList();
     }
 
@@ -327,13 +321,8 @@ public final class Rendering {
                 built.ownClasses().stream()
                         .map(it -> it.resolve(Contract.FILE))
                         .filter(Files::isRegularFile)
-                        .map(
-                                it ->
-                                        FileText.of(FileTree.read(it))
-                                                .text()
-                                                .lines()
-                                                .toList()
-                                                .toString())
+                        .map(it ->
+                                FileText.of(FileTree.read(it)).text().lines().toList().toString())
                         .sorted()
                         .collect(Collectors.joining()));
     }
@@ -403,12 +392,11 @@ public final class Rendering {
         var path = new String[] {"spec", "template", "metadata", "annotations", "doudou.io/values"};
         return objects.stream()
                 .map(new Ownership(service)::marked)
-                .map(
-                        it ->
-                                it.isWorkload()
-                                        ? it.with(Json.of(environment.name()), Environment.MARK)
-                                                .with(Json.of(hash(data)), path)
-                                        : it)
+                .map(it ->
+                        it.isWorkload()
+                                ? it.with(Json.of(environment.name()), Environment.MARK)
+                                        .with(Json.of(hash(data)), path)
+                                : it)
                 .toList();
     }
 
@@ -429,11 +417,10 @@ public final class Rendering {
                 settings.names().stream()
                         .filter(it -> !settings.value(it).isEmpty())
                         .filter(it -> !it.matches("(\\w+__)?" + PodSettings.DATABASE))
-                        .map(
-                                it ->
-                                        shown.contains(it) || PodSettings.isAdopted(it)
-                                                ? it + "=" + settings.value(it)
-                                                : it)
+                        .map(it ->
+                                shown.contains(it) || PodSettings.isAdopted(it)
+                                        ? it + "=" + settings.value(it)
+                                        : it)
                         .collect(Collectors.joining("\n")));
     }
 

@@ -72,19 +72,17 @@ final class Replicas {
                 .findFirst()
                 .map(Replicas::count)
                 .filter(present -> !present.equals(count(chosen)))
-                .map(
-                        present ->
-                                "%s goes from %s to %s nodes, and your login may not list HorizontalPodAutoscalers; if one scales it, remove replicas from the file"
-                                        .formatted(chosen, present.text(), count(chosen).text()));
+                .map(present ->
+                        "%s goes from %s to %s nodes, and your login may not list HorizontalPodAutoscalers; if one scales it, remove replicas from the file"
+                                .formatted(chosen, present.text(), count(chosen).text()));
     }
 
     boolean isScaled(KubeObject workload) {
         return autoscalers.stream()
                 .map(it -> it.json().at("spec", "scaleTargetRef"))
-                .anyMatch(
-                        it ->
-                                workload.is(it.at("kind").text())
-                                        && workload.name().equals(it.at("name").text()));
+                .anyMatch(it ->
+                        workload.is(it.at("kind").text())
+                                && workload.name().equals(it.at("name").text()));
     }
 
     private static Json count(KubeObject workload) {

@@ -29,10 +29,8 @@ record RunningPrograms(List<KubeObject> workloads) {
         }
         return new RunningPrograms(
                 kubectl.workloads().stream()
-                        .filter(
-                                it ->
-                                        !it.name().equals(workload.name())
-                                                && systemOf(it).equals(system))
+                        .filter(it ->
+                                !it.name().equals(workload.name()) && systemOf(it).equals(system))
                         .toList());
     }
 
@@ -87,22 +85,20 @@ record RunningPrograms(List<KubeObject> workloads) {
     /** Whether an entry is a service or a DNS name of one of the programs. */
     private boolean hasName(String entry) {
         return workloads.stream()
-                .anyMatch(
-                        it ->
-                                entry.equals(it.name())
-                                        || entry.startsWith(it.name() + ".$(")
-                                        || links(it).entries().contains("serves=" + entry));
+                .anyMatch(it ->
+                        entry.equals(it.name())
+                                || entry.startsWith(it.name() + ".$(")
+                                || links(it).entries().contains("serves=" + entry));
     }
 
     private static KubeObject with(KubeObject workload, Option<String> list, String value) {
         var container = workload.container(workload.name());
         List<Json> variables =
                 container.at("env").elements().stream()
-                        .map(
-                                it ->
-                                        it.at("name").text().equals(list.key())
-                                                ? it.copy().put("value", value)
-                                                : it)
+                        .map(it ->
+                                it.at("name").text().equals(list.key())
+                                        ? it.copy().put("value", value)
+                                        : it)
                         .toList();
         return workload.withContainer(workload.name(), container.copy().put("env", variables));
     }

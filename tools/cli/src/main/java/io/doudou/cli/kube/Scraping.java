@@ -51,19 +51,15 @@ record Scraping(ManifestFile file, String service, Kubectl kubectl, Terminal ter
         var settings = ContainerSettings.of(file.tree().get(), service);
         return workload(file)
                 .filter(_ -> obstacle(settings, service).isEmpty())
-                .map(
-                        it ->
-                                Json.object()
-                                        .put("selector", it.json().at("spec", "selector"))
-                                        .put("jobLabel", "app")
-                                        .put(
-                                                "podMetricsEndpoints",
-                                                List.of(endpoint(settings, service))))
-                .map(
-                        spec ->
-                                KubeObject.named(VERSION, KIND, service)
-                                        .with(Json.of(service), "metadata", "labels", "app")
-                                        .with(spec, "spec"));
+                .map(it ->
+                        Json.object()
+                                .put("selector", it.json().at("spec", "selector"))
+                                .put("jobLabel", "app")
+                                .put("podMetricsEndpoints", List.of(endpoint(settings, service))))
+                .map(spec ->
+                        KubeObject.named(VERSION, KIND, service)
+                                .with(Json.of(service), "metadata", "labels", "app")
+                                .with(spec, "spec"));
     }
 
     /** The Secret with the user's name, if a PodMonitor of the file needs it and it differs. */
@@ -71,10 +67,8 @@ record Scraping(ManifestFile file, String service, Kubectl kubectl, Terminal ter
         var name = loginOf(service);
         var isNamed =
                 file.objects().stream()
-                        .anyMatch(
-                                it ->
-                                        it.is(KIND)
-                                                && it.json().compact().contains('"' + name + '"'));
+                        .anyMatch(it ->
+                                it.is(KIND) && it.json().compact().contains('"' + name + '"'));
         if (!isNamed || KubeObject.named("v1", "Secret", name).isIn(file.objects())) {
             return Optional.empty();
         }

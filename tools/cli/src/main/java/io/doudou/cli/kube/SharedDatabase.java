@@ -36,11 +36,10 @@ record SharedDatabase(Path home, PodSettings settings) {
         var nearestFirst =
                 new SettingsFiles(home).named(file).stream().map(SettingsFiles::variables).toList();
         return Stream.of(PodSettings.DATABASE, "GDD_DB_USER")
-                .allMatch(
-                        name ->
-                                first(nearestFirst, name)
-                                        .map(settings.value(name)::equals)
-                                        .orElse(!name.equals(PodSettings.DATABASE)));
+                .allMatch(name ->
+                        first(nearestFirst, name)
+                                .map(settings.value(name)::equals)
+                                .orElse(!name.equals(PodSettings.DATABASE)));
     }
 
     private static Optional<String> first(List<Map<String, String>> files, String name) {

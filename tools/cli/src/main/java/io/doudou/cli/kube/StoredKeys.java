@@ -81,18 +81,17 @@ final class StoredKeys {
      */
     List<String> warnings(List<KubeObject> running) {
         var warnings = new ArrayList<String>();
-        WiredPods.SHARED.forEach(
-                (purpose, setting) -> {
-                    var name = member.shared(purpose);
-                    if (running.stream().anyMatch(it -> it.reads(name))
-                            && !read(name, kubectl)
-                                    .secretValue(setting)
-                                    .equals(stored.secretValue(purpose))) {
-                        warnings.add(
-                                "the key of the %s differs between the Secrets %s and %s, so an old one may stay valid; replace it at the root of the system: doudou svc secrets --rotate"
-                                        .formatted(purpose, name, member.allKeys()));
-                    }
-                });
+        WiredPods.SHARED.forEach((purpose, setting) -> {
+            var name = member.shared(purpose);
+            if (running.stream().anyMatch(it -> it.reads(name))
+                    && !read(name, kubectl)
+                            .secretValue(setting)
+                            .equals(stored.secretValue(purpose))) {
+                warnings.add(
+                        "the key of the %s differs between the Secrets %s and %s, so an old one may stay valid; replace it at the root of the system: doudou svc secrets --rotate"
+                                .formatted(purpose, name, member.allKeys()));
+            }
+        });
         return warnings;
     }
 
@@ -101,12 +100,11 @@ final class StoredKeys {
         var changes = new ArrayList<PodSecrets.Change>();
         var wanted = wanted();
         var existing = kubectl.get(wanted.keySet().stream().map(StoredKeys::secret).toList());
-        wanted.forEach(
-                (name, values) -> {
-                    if (!secret(name).isIn(existing)) {
-                        changes.add(new PodSecrets.Change(name, Json.object(), values.get()));
-                    }
-                });
+        wanted.forEach((name, values) -> {
+            if (!secret(name).isIn(existing)) {
+                changes.add(new PodSecrets.Change(name, Json.object(), values.get()));
+            }
+        });
         programs().forEach(it -> requireOnePair(it, existing));
         var created = new TreeMap<>(keys.all());
         created.keySet().removeAll(values(stored).keySet());
@@ -118,14 +116,11 @@ final class StoredKeys {
 
     private Map<String, Supplier<Map<String, String>>> wanted() {
         var wanted = new TreeMap<String, Supplier<Map<String, String>>>();
-        WiredPods.SHARED.forEach(
-                (purpose, setting) -> {
-                    if (isRead(member.shared(purpose))) {
-                        wanted.put(
-                                member.shared(purpose),
-                                () -> Map.of(setting, keys.secret(purpose)));
-                    }
-                });
+        WiredPods.SHARED.forEach((purpose, setting) -> {
+            if (isRead(member.shared(purpose))) {
+                wanted.put(member.shared(purpose), () -> Map.of(setting, keys.secret(purpose)));
+            }
+        });
         for (var each : programs()) {
             var name = each.program();
             wanted.put(

@@ -77,12 +77,11 @@ record WiredPods(SystemMember member, String service, Map<String, String> variab
         if (!lists().isEmpty()) {
             sources.add(source("configMapRef", defaults()));
         }
-        SHARED.forEach(
-                (purpose, name) -> {
-                    if (variables.containsKey(name)) {
-                        sources.add(source("secretRef", member.shared(purpose)));
-                    }
-                });
+        SHARED.forEach((purpose, name) -> {
+            if (variables.containsKey(name)) {
+                sources.add(source("secretRef", member.shared(purpose)));
+            }
+        });
         if (variables.containsKey(SystemOptions.IDENTITY.key())) {
             sources.add(source("secretRef", member.privateKey()));
         }

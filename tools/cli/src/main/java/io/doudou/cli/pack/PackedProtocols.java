@@ -30,9 +30,8 @@ public final class PackedProtocols {
                         .findFirst()
                         .map(it -> it.replaceAll("\\s", ""))
                         .filter(it -> it.matches("[\\w,-]+"))
-                        .filter(
-                                _ ->
-                                        BuildDefaults.binds(
-                                                StricterRule.CLOSED_BY_DEFAULT, project.root()));
+                        .filter(_ ->
+                                BuildDefaults.binds(
+                                        StricterRule.CLOSED_BY_DEFAULT, project.root()));
     }
 }

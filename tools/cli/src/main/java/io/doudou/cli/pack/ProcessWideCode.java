@@ -52,13 +52,12 @@ record ProcessWideCode(String service, List<ClassModel> classes) {
         var method = member.owner().asInternalName() + "." + member.name().stringValue();
         return HARMS.entrySet().stream()
                 .filter(it -> it.getKey().matcher(method).matches())
-                .map(
-                        it ->
-                                "%s calls %s in %s, which %s"
-                                        .formatted(
-                                                service,
-                                                method.substring(method.lastIndexOf('/') + 1),
-                                                type.thisClass().asInternalName().replace('/', '.'),
-                                                it.getValue()));
+                .map(it ->
+                        "%s calls %s in %s, which %s"
+                                .formatted(
+                                        service,
+                                        method.substring(method.lastIndexOf('/') + 1),
+                                        type.thisClass().asInternalName().replace('/', '.'),
+                                        it.getValue()));
     }
 }

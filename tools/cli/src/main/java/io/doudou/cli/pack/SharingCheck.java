@@ -96,11 +96,8 @@ public final class SharingCheck {
         return byArtifact.values().stream()
                 .filter(needs -> needs.size() > 1)
                 .map(needs -> String.join(", and ", needs.values()))
-                .map(
-                        needs ->
-                                needs
-                                        + "; choose one version in the dependencyManagement of the"
-                                        + " root")
+                .map(needs ->
+                        needs + "; choose one version in the dependencyManagement of the" + " root")
                 .toList();
     }
 
@@ -123,20 +120,14 @@ public final class SharingCheck {
         var all = services.stream().map(SharingCheck::filesOfProcess).toList();
         var names = new TreeSet<String>();
         all.forEach(it -> names.addAll(it.keySet()));
-        names.removeIf(
-                name ->
-                        all.stream()
-                                .allMatch(
-                                        it ->
-                                                Arrays.equals(
-                                                        it.get(name), all.getFirst().get(name))));
+        names.removeIf(name ->
+                all.stream().allMatch(it -> Arrays.equals(it.get(name), all.getFirst().get(name))));
         return names.stream()
-                .map(
-                        name ->
-                                name
-                                        + " configures the log of the whole process, but not all"
-                                        + " services have the same; put it into a module that all"
-                                        + " use")
+                .map(name ->
+                        name
+                                + " configures the log of the whole process, but not all"
+                                + " services have the same; put it into a module that all"
+                                + " use")
                 .toList();
     }
 
@@ -167,10 +158,9 @@ public final class SharingCheck {
                     .filter(jar -> !String.valueOf(jar.getFileName()).startsWith("doudou-"))
                     .filter(jar -> !services.stream().allMatch(it -> it.jars().contains(jar)))
                     .filter(jar -> has(jar, file))
-                    .map(
-                            jar ->
-                                    "%s of %s would extend all services; add it to all, or to none"
-                                            .formatted(jar.getFileName(), name))
+                    .map(jar ->
+                            "%s of %s would extend all services; add it to all, or to none"
+                                    .formatted(jar.getFileName(), name))
                     .forEach(sentences::add);
         }
         return sentences;

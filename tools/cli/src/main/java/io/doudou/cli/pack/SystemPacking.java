@@ -74,10 +74,8 @@ public final class SystemPacking {
             packing.application().forEach((jar, bytes) -> files.put(program + "/" + jar, bytes));
             description.put(program + PackedPrograms.JAR, packing.mainJar());
             StartScript.marks(packing.needsLogin(), PackedProtocols.of(service))
-                    .forEach(
-                            (key, value) ->
-                                    description.put(
-                                            program + PackedPrograms.VARIABLE + key, value));
+                    .forEach((key, value) ->
+                            description.put(program + PackedPrograms.VARIABLE + key, value));
         }
         var jar = new ReproducibleJar().with(PackedPrograms.RESOURCE, text(description));
         SharingCheck.filesOfProcess(services.getFirst()).forEach(jar::with);

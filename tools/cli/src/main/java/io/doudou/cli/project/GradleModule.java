@@ -79,10 +79,9 @@ record GradleModule(GradleReport.Entry build, GradleReport.Entry entry) {
         }
         return entry.find("springBoot")
                 .map(_ -> "it is a Spring Boot program without the property doudou.main")
-                .or(
-                        () ->
-                                entry.find("applicationMain")
-                                        .map(_ -> "it does not depend on io.doudou:doudou"));
+                .or(() ->
+                        entry.find("applicationMain")
+                                .map(_ -> "it does not depend on io.doudou:doudou"));
     }
 
     private Layout layout() {
@@ -140,11 +139,10 @@ record GradleModule(GradleReport.Entry build, GradleReport.Entry entry) {
         }
         if (!mainClass().isEmpty()) {
             omittedFiles()
-                    .forEach(
-                            files ->
-                                    warnings.add(
-                                            "this command leaves out %s; if the service needs them, make them resources"
-                                                    .formatted(files)));
+                    .forEach(files ->
+                            warnings.add(
+                                    "this command leaves out %s; if the service needs them, make them resources"
+                                            .formatted(files)));
         }
         for (var included : entry.all("included")) {
             warnings.add(

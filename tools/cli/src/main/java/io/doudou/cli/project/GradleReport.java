@@ -47,11 +47,9 @@ record GradleReport(Outcome outcome, Path root) {
         List<String> all(String key) {
             return fields.stream()
                     .filter(field -> field.startsWith(key + "="))
-                    .map(
-                            field ->
-                                    URLDecoder.decode(
-                                            field.substring(key.length() + 1),
-                                            StandardCharsets.UTF_8))
+                    .map(field ->
+                            URLDecoder.decode(
+                                    field.substring(key.length() + 1), StandardCharsets.UTF_8))
                     .toList();
         }
 

@@ -24,11 +24,10 @@ record GradleTool(Path folder, Shell shell, Terminal terminal) implements BuildT
         var build =
                 report.entries("project").stream()
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new Failure(
-                                                "Gradle cannot read the build in " + folder,
-                                                report.errors()));
+                        .orElseThrow(() ->
+                                new Failure(
+                                        "Gradle cannot read the build in " + folder,
+                                        report.errors()));
         var modules =
                 report.entries("module").stream()
                         .map(entry -> new GradleModule(build, entry).module())
@@ -85,11 +84,8 @@ record GradleTool(Path folder, Shell shell, Terminal terminal) implements BuildT
         }
         modules.stream()
                 .filter(module -> warnsOfBreaks && report.libraries(module).isPresent())
-                .flatMap(
-                        module ->
-                                ModuleContract.of(module.folder(), module.classes())
-                                        .breaks()
-                                        .stream())
+                .flatMap(module ->
+                        ModuleContract.of(module.folder(), module.classes()).breaks().stream())
                 .forEach(broken -> terminal.warning(broken.refusal()));
         return report;
     }

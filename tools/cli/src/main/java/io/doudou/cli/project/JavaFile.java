@@ -126,12 +126,11 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
                         .filter(line -> line.startsWith(DEPENDENCIES))
                         .flatMap(line -> words(line).stream())
                         .filter(word -> Coordinates.of(word, "").isOfOtherRelease())
-                        .map(
-                                word ->
-                                        "the version of "
-                                                + word
-                                                + " has no effect, because a file runs with the"
-                                                + " command's release; remove it");
+                        .map(word ->
+                                "the version of "
+                                        + word
+                                        + " has no effect, because a file runs with the"
+                                        + " command's release; remove it");
         return Stream.concat(directives, versions)
                 .map(it -> path.getFileName() + ": " + it)
                 .toList();

@@ -110,11 +110,10 @@ public record Libraries(List<Entry> entries) {
      */
     static Optional<Libraries> known(Project project, Module module) {
         return cached(project, module)
-                .or(
-                        () ->
-                                Installation.current()
-                                        .flatMap(ReleasedLibraries::of)
-                                        .flatMap(released -> released.of(project, module)));
+                .or(() ->
+                        Installation.current()
+                                .flatMap(ReleasedLibraries::of)
+                                .flatMap(released -> released.of(project, module)));
     }
 
     /** The list that Maven has just written, whatever the times of the POMs say. */

@@ -109,18 +109,13 @@ public final class Neighbours {
         return Repository.children(parent).stream()
                 .flatMap(folder -> read(folder).stream())
                 .distinct()
-                .filter(
-                        project ->
-                                named(project, artifact)
-                                        .filter(
-                                                it ->
-                                                        coordinates.names(it.version())
-                                                                && coordinates.names(
-                                                                        Pom.group(
-                                                                                it.folder()
-                                                                                        .resolve(
-                                                                                                "pom.xml"))))
-                                        .isPresent())
+                .filter(project ->
+                        named(project, artifact)
+                                .filter(it ->
+                                        coordinates.names(it.version())
+                                                && coordinates.names(
+                                                        Pom.group(it.folder().resolve("pom.xml"))))
+                                .isPresent())
                 .toList();
     }
 
@@ -131,10 +126,8 @@ public final class Neighbours {
                                 .replace(
                                         "${project.groupId}",
                                         Pom.group(module.folder().resolve("pom.xml"))))
-                .replaceAll(
-                        it ->
-                                Matcher.quoteReplacement(
-                                        all.property(module, it.group(1)).orElse("")));
+                .replaceAll(it ->
+                        Matcher.quoteReplacement(all.property(module, it.group(1)).orElse("")));
     }
 
     /** The project whose classes are on the class path that Maven listed last. */

@@ -145,12 +145,11 @@ public record Project(Path root, List<Module> modules, Path home) {
     /** One sentence for each program that is not a service. */
     public List<String> leftOut() {
         return modules.stream()
-                .flatMap(
-                        it ->
-                                it
-                                        .whyNoService()
-                                        .map(why -> it.name() + " is left out, because " + why)
-                                        .stream())
+                .flatMap(it ->
+                        it
+                                .whyNoService()
+                                .map(why -> it.name() + " is left out, because " + why)
+                                .stream())
                 .toList();
     }
 
@@ -282,10 +281,9 @@ public record Project(Path root, List<Module> modules, Path home) {
     public boolean isOwn(Path entry) {
         return (entry.startsWith(root) && !entry.toString().endsWith(".jar"))
                 || modules.stream()
-                        .anyMatch(
-                                it ->
-                                        entry.equals(it.classes())
-                                                || entry.startsWith(it.layout().output()));
+                        .anyMatch(it ->
+                                entry.equals(it.classes())
+                                        || entry.startsWith(it.layout().output()));
     }
 
     List<Module> programsBelow(Path folder) {

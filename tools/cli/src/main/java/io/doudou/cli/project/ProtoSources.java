@@ -58,12 +58,9 @@ public record ProtoSources(Project project) {
     private Stream<Module> modules() {
         return project.modules().stream()
                 .filter(module -> Files.isDirectory(module.folder().resolve("src/main/protobuf")))
-                .filter(
-                        module ->
-                                Files.exists(pom(module))
-                                        && SourceText.read(pom(module))
-                                                .text()
-                                                .contains("doudou-protoc"));
+                .filter(module ->
+                        Files.exists(pom(module))
+                                && SourceText.read(pom(module)).text().contains("doudou-protoc"));
     }
 
     private static boolean isCurrent(Module module) {

@@ -98,10 +98,8 @@ record ReleasedLibraries(String version, Map<String, Libraries> known, List<Path
         var system =
                 project.modules().stream()
                         .map(Module::pom)
-                        .filter(
-                                pom ->
-                                        SystemFolder.isRoot(pom)
-                                                && !parent.startsWith("io.doudou:"));
+                        .filter(pom ->
+                                SystemFolder.isRoot(pom) && !parent.startsWith("io.doudou:"));
         Stream.concat(Stream.of(module.pom()), system)
                 .flatMap(pom -> pom.dependencyDetails().stream())
                 .forEach(it -> byName.putIfAbsent(it.name(), it));

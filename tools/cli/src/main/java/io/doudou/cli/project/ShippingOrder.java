@@ -35,11 +35,8 @@ public final class ShippingOrder {
     private void addAfterCallees(Module program) {
         if (visited.add(program)) {
             programs.stream()
-                    .filter(
-                            it ->
-                                    program.pom()
-                                            .dependencies()
-                                            .contains(it.name() + SystemFolder.API))
+                    .filter(it ->
+                            program.pom().dependencies().contains(it.name() + SystemFolder.API))
                     .forEach(this::addAfterCallees);
             ordered.add(program.folder());
         }

@@ -109,11 +109,9 @@ final class ClusterRunner implements Runner {
     private void updateModel(Map<String, LiveCommand.Load> loads) {
         var changed =
                 plan.services().stream()
-                        .filter(
-                                it ->
-                                        loads.containsKey(it.name())
-                                                && !loads.get(it.name())
-                                                        .equals(modelled.get(it.name())))
+                        .filter(it ->
+                                loads.containsKey(it.name())
+                                        && !loads.get(it.name()).equals(modelled.get(it.name())))
                         .toList();
         var ofGateway = parts.derived().ofGateway(Settings.none());
         if (parts.derived().update(changed)) {
@@ -129,13 +127,12 @@ final class ClusterRunner implements Runner {
     @Override
     public void load(Map<String, Code> built) {
         var loads = new HashMap<String, LiveCommand.Load>();
-        built.forEach(
-                (name, code) -> {
-                    loads.put(name, code.load());
-                    if (!code.jars().equals(jars.put(name, code.jars()))) {
-                        layouts = Optional.empty();
-                    }
-                });
+        built.forEach((name, code) -> {
+            loads.put(name, code.load());
+            if (!code.jars().equals(jars.put(name, code.jars()))) {
+                layouts = Optional.empty();
+            }
+        });
         updateModel(loads);
         var forced = new HashSet<>(mustReload);
         forced.retainAll(built.keySet());

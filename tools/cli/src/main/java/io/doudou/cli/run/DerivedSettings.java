@@ -107,11 +107,10 @@ final class DerivedSettings {
                         List.of(),
                         false,
                         name -> own.text(name).isPresent());
-        return wiring.flatMap(
-                        it ->
-                                it.model()
-                                        .program(BuiltSystem.nameOf(service.home()))
-                                        .map(program -> it.of(program, place)))
+        return wiring.flatMap(it ->
+                        it.model()
+                                .program(BuiltSystem.nameOf(service.home()))
+                                .map(program -> it.of(program, place)))
                 .map(it -> Wiring.joined(it, own))
                 .orElse(Map.of());
     }

@@ -189,12 +189,11 @@ final class Nodes implements AutoCloseable {
             Map<String, LiveCommand.Load> built, Set<String> forced) {
         isUpdating = true;
         var names = new HashSet<>(forced);
-        built.forEach(
-                (name, load) -> {
-                    if (!load.equals(code.put(name, load))) {
-                        names.add(name);
-                    }
-                });
+        built.forEach((name, load) -> {
+            if (!load.equals(code.put(name, load))) {
+                names.add(name);
+            }
+        });
         return names;
     }
 

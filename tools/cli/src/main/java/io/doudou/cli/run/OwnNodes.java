@@ -76,16 +76,15 @@ final class OwnNodes implements AutoCloseable {
 
     /** Begins to start the gateway, unless it runs. A failure is logged. */
     void startGateway(Settings settings) {
-        thread.execute(
-                () -> {
-                    try {
-                        hasGatewayFailed = false;
-                        gateway = gateway.or(() -> Optional.of(start(settings, Gateway::on)));
-                    } catch (RuntimeException failure) {
-                        hasGatewayFailed = true;
-                        log.print(OwnLog.NAME, "cannot start the gateway: " + failure.getMessage());
-                    }
-                });
+        thread.execute(() -> {
+            try {
+                hasGatewayFailed = false;
+                gateway = gateway.or(() -> Optional.of(start(settings, Gateway::on)));
+            } catch (RuntimeException failure) {
+                hasGatewayFailed = true;
+                log.print(OwnLog.NAME, "cannot start the gateway: " + failure.getMessage());
+            }
+        });
     }
 
     /** Stops the gateway if it runs, and waits until its port is free. */

@@ -151,9 +151,8 @@ record Plan(
     /** The services whose code or settings are among these files. */
     List<LocalService> affectedBy(Collection<Path> files) {
         return services.stream()
-                .filter(
-                        service ->
-                                isSingle || files.stream().anyMatch(file -> affects(file, service)))
+                .filter(service ->
+                        isSingle || files.stream().anyMatch(file -> affects(file, service)))
                 .toList();
     }
 

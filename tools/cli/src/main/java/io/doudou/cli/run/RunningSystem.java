@@ -190,9 +190,8 @@ public final class RunningSystem implements AutoCloseable {
     private static Map<String, String> rows(
             Map<String, String> statuses, Launcher launcher, IdeServices ide) {
         var rows = new LinkedHashMap<>(statuses);
-        rows.replaceAll(
-                (node, status) ->
-                        status + launcher.debugger(node).map("  debugger "::concat).orElse(""));
+        rows.replaceAll((node, status) ->
+                status + launcher.debugger(node).map("  debugger "::concat).orElse(""));
         rows.putAll(ide.statuses());
         return rows;
     }

@@ -88,11 +88,10 @@ public final class ExampleLogins {
         var logins =
                 Stream.of(rule.split(" && "))
                         .filter(role -> !role.equals("**") && !roles.contains(role))
-                        .map(
-                                role ->
-                                        role.equals("basic")
-                                                ? "basic " + EXAMPLE
-                                                : role.replaceFirst(":", " ") + " " + SECRET)
+                        .map(role ->
+                                role.equals("basic")
+                                        ? "basic " + EXAMPLE
+                                        : role.replaceFirst(":", " ") + " " + SECRET)
                         .toList();
         return logins.isEmpty() ? clientLogin() : String.join(" ", logins);
     }
@@ -106,10 +105,8 @@ public final class ExampleLogins {
     public Set<String> keyNames() {
         return keyLocations.stream()
                 .filter(location -> location.contains(" "))
-                .map(
-                        location ->
-                                location.substring(location.indexOf(' ') + 1)
-                                        .toLowerCase(Locale.ROOT))
+                .map(location ->
+                        location.substring(location.indexOf(' ') + 1).toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
     }
 

@@ -82,13 +82,10 @@ final class ProtoImports {
                 .map(root -> root.resolve(name))
                 .filter(Files::isRegularFile)
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new Failure(
-                                        "%s imports %s, which is missing: put it at %s"
-                                                .formatted(
-                                                        importer,
-                                                        name,
-                                                        roots.getFirst().resolve(name))));
+                .orElseThrow(() ->
+                        new Failure(
+                                "%s imports %s, which is missing: put it at %s"
+                                        .formatted(
+                                                importer, name, roots.getFirst().resolve(name))));
     }
 }

@@ -169,11 +169,10 @@ public record ProtoProject(Path file, String doudouVersion) {
                         .collect(Collectors.joining());
         var served =
                 services.stream()
-                        .map(
-                                each ->
-                                        ".serve(%1$sRoutes.of(new %1$sImpl()))"
-                                                .formatted(Names.simpleName(each))
-                                                .indent(16))
+                        .map(each ->
+                                ".serve(%1$sRoutes.of(new %1$sImpl()))"
+                                        .formatted(Names.simpleName(each))
+                                        .indent(16))
                         .collect(Collectors.joining());
         return """
         package %s;

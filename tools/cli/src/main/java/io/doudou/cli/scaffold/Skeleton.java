@@ -142,11 +142,8 @@ public final class Skeleton {
                 template(index)
                         .lines()
                         .map(line -> line.split(" +", 2))
-                        .map(
-                                words ->
-                                        new File(
-                                                filled(words[1]),
-                                                sorted(filled(template(words[0])))))
+                        .map(words ->
+                                new File(filled(words[1]), sorted(filled(template(words[0])))))
                         .toList();
         if (files.stream().anyMatch(it -> hidesInterface(it, files))) {
             throw Failure.usageError(

@@ -117,17 +117,14 @@ public final class SystemMember {
         var code = new ArrayList<>(sources);
         code(skeleton(), "api/").stream()
                 .filter(it -> !it.path().endsWith(".java"))
-                .map(
-                        it ->
-                                new Skeleton.File(
-                                        it.path(),
-                                        sources.stream()
-                                                        .anyMatch(
-                                                                source ->
-                                                                        source.path()
-                                                                                .endsWith(".proto"))
-                                                ? it.content().replace("\nprotocols http\n", "\n")
-                                                : it.content()))
+                .map(it ->
+                        new Skeleton.File(
+                                it.path(),
+                                sources.stream()
+                                                .anyMatch(
+                                                        source -> source.path().endsWith(".proto"))
+                                        ? it.content().replace("\nprotocols http\n", "\n")
+                                        : it.content()))
                 .forEach(code::add);
         addModule(
                 name + SystemFolder.API,
@@ -242,10 +239,8 @@ public final class SystemMember {
     private static List<Skeleton.File> code(Skeleton skeleton, String module) {
         return skeleton.files().stream()
                 .filter(file -> file.path().matches(module + "(src|public)/.*"))
-                .map(
-                        file ->
-                                new Skeleton.File(
-                                        file.path().substring(module.length()), file.content()))
+                .map(file ->
+                        new Skeleton.File(file.path().substring(module.length()), file.content()))
                 .toList();
     }
 

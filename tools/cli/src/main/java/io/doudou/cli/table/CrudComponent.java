@@ -116,11 +116,9 @@ record CrudComponent(Table.Part part, VariableElement field) {
                         || type.is(ScalarKind.UUID);
         return canHoldOne
                 && Stream.of(column.name(), Cases.toSnake(column.component()))
-                        .anyMatch(
-                                name ->
-                                        CallScope.isCredential(name)
-                                                || SECRET.matcher(name.toLowerCase(Locale.ROOT))
-                                                        .matches());
+                        .anyMatch(name ->
+                                CallScope.isCredential(name)
+                                        || SECRET.matcher(name.toLowerCase(Locale.ROOT)).matches());
     }
 
     boolean hasDefault() {

@@ -103,10 +103,9 @@ record CrudRecords(List<CrudComponent> components, NewSource source, Types types
         return component.field().getAnnotationMirrors().stream()
                 .filter(each -> !name(each).startsWith("jakarta.persistence."))
                 .filter(each -> !name(each).startsWith("io.doudou.data."))
-                .filter(
-                        each ->
-                                !CrudComponent.isNamed(each, "Nullable")
-                                        && !CrudComponent.isNamed(each, "JsonIgnore"))
+                .filter(each ->
+                        !CrudComponent.isNamed(each, "Nullable")
+                                && !CrudComponent.isNamed(each, "JsonIgnore"))
                 .filter(chosen)
                 .map(source::annotation)
                 .toList();

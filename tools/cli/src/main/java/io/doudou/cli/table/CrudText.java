@@ -107,10 +107,9 @@ public final class CrudText {
     public boolean hasSimpleKey() {
         return key().stream().anyMatch(each -> !each.is(Trait.TENANT))
                 && key().stream()
-                        .allMatch(
-                                each ->
-                                        each.type() instanceof Type.Scalar scalar
-                                                && KEY_TYPES.containsKey(scalar.kind()));
+                        .allMatch(each ->
+                                each.type() instanceof Type.Scalar scalar
+                                        && KEY_TYPES.containsKey(scalar.kind()));
     }
 
     private List<CrudComponent> key() {

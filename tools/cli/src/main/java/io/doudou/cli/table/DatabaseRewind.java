@@ -145,12 +145,11 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
         var same = SameStatements.read(statements());
         var fitting =
                 copies().newestFirst().stream()
-                        .filter(
-                                it ->
-                                        it.kind() != Kind.UNFINISHED
-                                                && same.aligned(it.history(), files)
-                                                        .conflictsWith(files)
-                                                        .isEmpty())
+                        .filter(it ->
+                                it.kind() != Kind.UNFINISHED
+                                        && same.aligned(it.history(), files)
+                                                .conflictsWith(files)
+                                                .isEmpty())
                         .findFirst();
         if (fitting.isEmpty()) {
             warn(history.conflictsWith(files), "there is no copy from before that");

@@ -152,10 +152,9 @@ public final class DevelopmentDatabases {
                 .filter(FLYWAY_LAYOUT.asMatchPredicate())
                 .findFirst()
                 .map(it -> it + " is set")
-                .or(
-                        () ->
-                                sharer(home, settings)
-                                        .map(it -> it.getFileName() + " has the same database"));
+                .or(() ->
+                        sharer(home, settings)
+                                .map(it -> it.getFileName() + " has the same database"));
     }
 
     static boolean haveMigrations(List<Path> jars) throws IOException {
@@ -208,10 +207,9 @@ public final class DevelopmentDatabases {
     }
 
     private Optional<OwnedDatabase> owned(Path home, Settings settings, List<Path> jars) {
-        return Failure.ifInvalid(
-                        () ->
-                                settings.get(DatabaseOptions.URL).isBlank()
-                                        && settings.get(DatabaseOptions.HOST).isBlank())
+        return Failure.ifInvalid(() ->
+                settings.get(DatabaseOptions.URL).isBlank()
+                        && settings.get(DatabaseOptions.HOST).isBlank())
                 ? Optional.of(new OwnedH2(home, DatabaseAddress.of(settings, home), jars))
                 : servers.owned(home, settings);
     }

@@ -56,24 +56,20 @@ public record MigrationFolder(
         refuseMisnamed();
         var scripts = scripts();
         return new ScratchDatabase(tables)
-                .use(
-                        scratch -> {
-                            replay(scripts, scratch);
-                            var catalog = Catalog.of(scratch);
-                            var uncopied = uncopied(scripts, scratch, catalog.dialect());
-                            var proposal =
-                                    new Planner(catalog, terms)
-                                            .tryMigration(
-                                                    tables.records(),
-                                                    step -> tryOut(step, scratch));
-                            return new TimeNotes(
-                                            catalog.dialect(),
-                                            scripts.stream().map(Script::text).toList())
-                                    .addTo(
-                                            withWarnings(proposal, uncopied),
-                                            tables.records(),
-                                            terms.allowDrop());
-                        });
+                .use(scratch -> {
+                    replay(scripts, scratch);
+                    var catalog = Catalog.of(scratch);
+                    var uncopied = uncopied(scripts, scratch, catalog.dialect());
+                    var proposal =
+                            new Planner(catalog, terms)
+                                    .tryMigration(tables.records(), step -> tryOut(step, scratch));
+                    return new TimeNotes(
+                                    catalog.dialect(), scripts.stream().map(Script::text).toList())
+                            .addTo(
+                                    withWarnings(proposal, uncopied),
+                                    tables.records(),
+                                    terms.allowDrop());
+                });
     }
 
     private static Proposal withWarnings(Proposal proposal, List<String> more) {
@@ -120,20 +116,15 @@ public record MigrationFolder(
                 new Differences(
                         new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         return new ScratchDatabase(tables)
-                .use(
-                        scratch -> {
-                            replay(scripts, scratch);
-                            for (var table : tables.records()) {
-                                compare(table, scratch, isGenerated(table, scripts), found);
-                            }
-                            found.uncopied()
-                                    .addAll(
-                                            uncopied(
-                                                    scripts,
-                                                    scratch,
-                                                    Catalog.of(scratch).dialect()));
-                            return found;
-                        });
+                .use(scratch -> {
+                    replay(scripts, scratch);
+                    for (var table : tables.records()) {
+                        compare(table, scratch, isGenerated(table, scripts), found);
+                    }
+                    found.uncopied()
+                            .addAll(uncopied(scripts, scratch, Catalog.of(scratch).dialect()));
+                    return found;
+                });
     }
 
     /** By the comment with which {@link #write} begins each step. */

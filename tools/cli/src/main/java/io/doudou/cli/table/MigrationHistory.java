@@ -190,13 +190,12 @@ record MigrationHistory(List<Entry> entries) {
         return new MigrationHistory(
                 Files.readAllLines(file).stream()
                         .map(line -> line.split(" ", 4))
-                        .map(
-                                it ->
-                                        new Entry(
-                                                State.valueOf(it[0]),
-                                                it[1],
-                                                Integer.parseInt(it[2]),
-                                                it[3]))
+                        .map(it ->
+                                new Entry(
+                                        State.valueOf(it[0]),
+                                        it[1],
+                                        Integer.parseInt(it[2]),
+                                        it[3]))
                         .toList());
     }
 
@@ -206,15 +205,14 @@ record MigrationHistory(List<Entry> entries) {
         Files.write(
                 draft,
                 entries.stream()
-                        .map(
-                                it ->
-                                        it.state
-                                                + " "
-                                                + it.version
-                                                + " "
-                                                + it.checksum
-                                                + " "
-                                                + it.description)
+                        .map(it ->
+                                it.state
+                                        + " "
+                                        + it.version
+                                        + " "
+                                        + it.checksum
+                                        + " "
+                                        + it.description)
                         .toList());
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     }
@@ -228,10 +226,9 @@ record MigrationHistory(List<Entry> entries) {
         var pending = pendingOf(files);
         return entries.stream()
                 .filter(it -> it.state != State.BASELINE)
-                .filter(
-                        it ->
-                                !files.entries.contains(it)
-                                        || pending.stream().anyMatch(next -> next.isUpTo(it)))
+                .filter(it ->
+                        !files.entries.contains(it)
+                                || pending.stream().anyMatch(next -> next.isUpTo(it)))
                 .toList();
     }
 
@@ -239,13 +236,9 @@ record MigrationHistory(List<Entry> entries) {
     List<Entry> pendingOf(MigrationHistory files) {
         return files.entries.stream()
                 .filter(file -> !entries.contains(file))
-                .filter(
-                        file ->
-                                entries.stream()
-                                        .noneMatch(
-                                                it ->
-                                                        it.state == State.BASELINE
-                                                                && file.isUpTo(it)))
+                .filter(file ->
+                        entries.stream()
+                                .noneMatch(it -> it.state == State.BASELINE && file.isUpTo(it)))
                 .toList();
     }
 }

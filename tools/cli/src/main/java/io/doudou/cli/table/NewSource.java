@@ -106,12 +106,10 @@ final class NewSource {
     String annotation(AnnotationMirror annotation) {
         var members = new ArrayList<String>();
         var values = annotation.getElementValues();
-        values.forEach(
-                (member, value) -> {
-                    boolean isOnly =
-                            values.size() == 1 && member.getSimpleName().contentEquals("value");
-                    members.add((isOnly ? "" : member.getSimpleName() + " = ") + value(value));
-                });
+        values.forEach((member, value) -> {
+            boolean isOnly = values.size() == 1 && member.getSimpleName().contentEquals("value");
+            members.add((isOnly ? "" : member.getSimpleName() + " = ") + value(value));
+        });
         return "@"
                 + names.of((TypeElement) annotation.getAnnotationType().asElement())
                 + (members.isEmpty() ? "" : "(" + String.join(", ", members) + ")");

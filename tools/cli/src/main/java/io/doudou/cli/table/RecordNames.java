@@ -108,12 +108,11 @@ public final class RecordNames {
     /** The record of a table. SQLite reports a referenced table as the foreign key spells it. */
     Optional<Target> of(String table) {
         return Optional.ofNullable(targets.get(table))
-                .or(
-                        () ->
-                                targets.entrySet().stream()
-                                        .filter(each -> each.getKey().equalsIgnoreCase(table))
-                                        .map(Map.Entry::getValue)
-                                        .findFirst());
+                .or(() ->
+                        targets.entrySet().stream()
+                                .filter(each -> each.getKey().equalsIgnoreCase(table))
+                                .map(Map.Entry::getValue)
+                                .findFirst());
     }
 
     private boolean isFree(String name) {

@@ -244,10 +244,9 @@ public final class RecordText {
                         .map(IndexDefinition::columns);
         return table.tenant().isPresent()
                 && Stream.concat(Stream.of(key), unique)
-                        .anyMatch(
-                                it ->
-                                        it.indexOf(column.name()) == 0
-                                                && it.stream().noneMatch(this::isOfOneTenant));
+                        .anyMatch(it ->
+                                it.indexOf(column.name()) == 0
+                                        && it.stream().noneMatch(this::isOfOneTenant));
     }
 
     private boolean isOfOneTenant(String column) {

@@ -82,12 +82,11 @@ public final class RowCopy {
         }
         records.stream()
                 .filter(it -> !tables.contains(it))
-                .forEach(
-                        it ->
-                                terminal.warning(
-                                        it.name()
-                                                + " stays empty, because the other database has no"
-                                                + " table of that name"));
+                .forEach(it ->
+                        terminal.warning(
+                                it.name()
+                                        + " stays empty, because the other database has no"
+                                        + " table of that name"));
         warnOfRules(tables);
         from.setTransactionIsolation(
                 dialect == Dialect.H2 || dialect == Dialect.SQLITE
@@ -124,10 +123,8 @@ public final class RowCopy {
     private void warnOfRules(List<RecordDescription> tables) throws SQLException {
         var missing = new ArrayList<>(rules(from, tables));
         missing.removeAll(rules(to, tables));
-        missing.forEach(
-                it ->
-                        terminal.warning(
-                                "only the old table has this, so add it by a migration: " + it));
+        missing.forEach(it ->
+                terminal.warning("only the old table has this, so add it by a migration: " + it));
     }
 
     private List<String> rules(Connection connection, List<RecordDescription> tables)
@@ -146,13 +143,10 @@ public final class RowCopy {
                             select 'the trigger ' || tgname || ' on ' || tgrelid::regclass from pg_trigger where not tgisinternal\
                             """);
             all.stream()
-                    .filter(
-                            rule ->
-                                    tables.stream()
-                                            .anyMatch(
-                                                    it ->
-                                                            rule.replace("\"", "")
-                                                                    .endsWith(" on " + it.name())))
+                    .filter(rule ->
+                            tables.stream()
+                                    .anyMatch(it ->
+                                            rule.replace("\"", "").endsWith(" on " + it.name())))
                     .forEach(rules::add);
         }
         return rules;

@@ -84,12 +84,11 @@ record SameStatements(Map<String, String> digests) {
     MigrationHistory aligned(MigrationHistory history, MigrationHistory files) {
         return new MigrationHistory(
                 history.entries().stream()
-                        .map(
-                                ran ->
-                                        files.entries().stream()
-                                                .filter(file -> isSame(ran, file))
-                                                .findFirst()
-                                                .orElse(ran))
+                        .map(ran ->
+                                files.entries().stream()
+                                        .filter(file -> isSame(ran, file))
+                                        .findFirst()
+                                        .orElse(ran))
                         .toList());
     }
 

@@ -62,11 +62,10 @@ record ScratchDatabase(ProjectTables tables) {
         var collation = texts(server, "select @@collation_database").getFirst();
         create(server, name + " collate " + collation);
         try {
-            return tables.withConnection(
-                    connection -> {
-                        execute(connection, "use " + name);
-                        return work.on(connection);
-                    });
+            return tables.withConnection(connection -> {
+                execute(connection, "use " + name);
+                return work.on(connection);
+            });
         } finally {
             execute(server, "drop database " + name);
         }
@@ -78,21 +77,18 @@ record ScratchDatabase(ProjectTables tables) {
         var url = POSTGRES_DATABASE.matcher(tables.address().url()).replaceFirst("$1" + name);
         create(server, name);
         try {
-            return at(url).withConnection(
-                            connection -> {
-                                if (!texts(connection, "select current_database()")
-                                        .equals(List.of(name))) {
-                                    throw new Failure(
-                                            tables.address()
-                                                    + " leads to one database whatever its name:"
-                                                    + " connect to the server directly");
-                                }
-                                execute(
-                                        connection,
-                                        "create schema if not exists "
-                                                + Dialect.POSTGRES.quoted(schema));
-                                return work.on(connection);
-                            });
+            return at(url).withConnection(connection -> {
+                if (!texts(connection, "select current_database()").equals(List.of(name))) {
+                    throw new Failure(
+                            tables.address()
+                                    + " leads to one database whatever its name:"
+                                    + " connect to the server directly");
+                }
+                execute(
+                        connection,
+                        "create schema if not exists " + Dialect.POSTGRES.quoted(schema));
+                return work.on(connection);
+            });
         } finally {
             // A pooler keeps its connections open.
             execute(server, "drop database " + name + " with (force)");

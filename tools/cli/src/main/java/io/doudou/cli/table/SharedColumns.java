@@ -40,27 +40,25 @@ record SharedColumns(Connection from, Connection to, Dialect dialect, Terminal t
         var wanted = types(to, table);
         var present = types(from, table);
         var shared = new ArrayList<String>();
-        present.forEach(
-                (column, type) -> {
-                    var target = wanted.get(column);
-                    if (target == null) {
-                        terminal.warning(
-                                "%s.%s is not copied, because this service has no such column"
-                                        .formatted(table, column));
-                    } else if (target.holds(type)) {
-                        shared.add(column);
-                    } else {
-                        throw new Failure(
-                                "nothing was copied, because %s.%s has another type here, which may round its values; change the type after the copy"
-                                        .formatted(table, column));
-                    }
-                });
+        present.forEach((column, type) -> {
+            var target = wanted.get(column);
+            if (target == null) {
+                terminal.warning(
+                        "%s.%s is not copied, because this service has no such column"
+                                .formatted(table, column));
+            } else if (target.holds(type)) {
+                shared.add(column);
+            } else {
+                throw new Failure(
+                        "nothing was copied, because %s.%s has another type here, which may round its values; change the type after the copy"
+                                .formatted(table, column));
+            }
+        });
         wanted.keySet().stream()
                 .filter(it -> !present.containsKey(it))
-                .forEach(
-                        it ->
-                                terminal.warning(
-                                        "%s.%s is new, and gets its default".formatted(table, it)));
+                .forEach(it ->
+                        terminal.warning(
+                                "%s.%s is new, and gets its default".formatted(table, it)));
         // MySQL's driver also calls a column generated that only has a default.
         if (dialect != Dialect.MYSQL) {
             shared.removeAll(computed(table));

@@ -235,10 +235,8 @@ public record ShippedMigrations(
         return folders().size() <= 1
                 && !DevelopmentDatabases.haveMigrations(jars)
                 && code.values().stream()
-                        .noneMatch(
-                                it ->
-                                        it.contains("org/flywaydb/")
-                                                || OTHER_TABLES.matcher(it).find());
+                        .noneMatch(it ->
+                                it.contains("org/flywaydb/") || OTHER_TABLES.matcher(it).find());
     }
 
     /** The records of the service's module, and those of other modules whose DAO it uses. */
@@ -249,10 +247,9 @@ public record ShippedMigrations(
                 var dao = Project.relativePath(root, file).replace(RecordDescription.SUFFIX, "Dao");
                 if (root.equals(classes.getFirst())
                         || code.entrySet().stream()
-                                .anyMatch(
-                                        it ->
-                                                !it.getKey().startsWith(root)
-                                                        && it.getValue().contains(dao))) {
+                                .anyMatch(it ->
+                                        !it.getKey().startsWith(root)
+                                                && it.getValue().contains(dao))) {
                     descriptions.add(FileTree.read(file));
                 }
             }

@@ -45,28 +45,25 @@ final class TimeNotes {
         var steps = new ArrayList<>(proposal.steps());
         var left = new ArrayList<>(proposal.left());
         declared(records)
-                .forEach(
-                        (column, times) -> {
-                            var before = noted.get(column);
-                            if (before == null && !proposal.steps().isEmpty()) {
-                                steps.add(note(column, times, ""));
-                            } else if (before != null && !before.equals(times)) {
-                                if (allowDrop) {
-                                    steps.add(
-                                            note(
-                                                    column,
-                                                    times,
-                                                    "its rows have "
-                                                            + before
-                                                            + ": add an update that converts"
-                                                            + " them"));
-                                } else {
-                                    left.add(
-                                            "take the %s of %s for %s"
-                                                    .formatted(before, column, times));
-                                }
-                            }
-                        });
+                .forEach((column, times) -> {
+                    var before = noted.get(column);
+                    if (before == null && !proposal.steps().isEmpty()) {
+                        steps.add(note(column, times, ""));
+                    } else if (before != null && !before.equals(times)) {
+                        if (allowDrop) {
+                            steps.add(
+                                    note(
+                                            column,
+                                            times,
+                                            "its rows have "
+                                                    + before
+                                                    + ": add an update that converts"
+                                                    + " them"));
+                        } else {
+                            left.add("take the %s of %s for %s".formatted(before, column, times));
+                        }
+                    }
+                });
         return new Proposal(
                 steps, left, proposal.obstacles(), proposal.warnings(), proposal.kept());
     }

@@ -158,12 +158,9 @@ public final class TraceText {
     private void lines(String indent, String text) {
         text.lines()
                 .limit(LINES_MAX)
-                .forEach(
-                        line ->
-                                terminal.line(
-                                        indent
-                                                + terminal.dim(
-                                                        Printable.of(line.replace('\t', ' ')))));
+                .forEach(line ->
+                        terminal.line(
+                                indent + terminal.dim(Printable.of(line.replace('\t', ' ')))));
     }
 
     /** Programs in other languages never answer, and are not worth a warning. */

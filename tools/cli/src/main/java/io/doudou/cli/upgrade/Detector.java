@@ -70,10 +70,8 @@ interface Detector {
     private static Detector path(Pattern pattern) {
         return project ->
                 project.paths().stream()
-                        .filter(
-                                it ->
-                                        pattern.matcher(Project.relativePath(project.root(), it))
-                                                .find())
+                        .filter(it ->
+                                pattern.matcher(Project.relativePath(project.root(), it)).find())
                         .map(it -> new Place(it, 1, ""));
     }
 

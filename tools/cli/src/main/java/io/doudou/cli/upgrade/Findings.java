@@ -84,10 +84,8 @@ public final class Findings {
         int limit = finding.harm() == Harm.SECURITY ? places.size() : PLACES_MAX;
         places.stream()
                 .limit(limit)
-                .forEach(
-                        place ->
-                                terminal.line(
-                                        "      " + terminal.cyan(place.text(project.root()))));
+                .forEach(place ->
+                        terminal.line("      " + terminal.cyan(place.text(project.root()))));
         if (places.size() > limit) {
             terminal.line("      and " + (places.size() - limit) + " more");
         }
@@ -109,10 +107,8 @@ public final class Findings {
                 "Not searched: settings outside the project (environment, cluster), databases,"
                         + " jars, tests and other programs.");
         project.unread().stream()
-                .map(
-                        file ->
-                                "Unreadable or too large: "
-                                        + Project.relativePath(project.root(), file))
+                .map(file ->
+                        "Unreadable or too large: " + Project.relativePath(project.root(), file))
                 .forEach(notes::add);
         return notes;
     }

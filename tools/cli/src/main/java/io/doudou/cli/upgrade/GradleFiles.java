@@ -166,14 +166,10 @@ final class GradleFiles implements BuildFiles {
                         .map(match -> match.group(1))
                         .filter(old -> Versions.isEarlier(old, version))
                         .findFirst()
-                        .ifPresent(
-                                old ->
-                                        found.add(
-                                                Leftover.at(
-                                                        file.path(),
-                                                        file.file(),
-                                                        mention.start(),
-                                                        old)));
+                        .ifPresent(old ->
+                                found.add(
+                                        Leftover.at(
+                                                file.path(), file.file(), mention.start(), old)));
             }
         }
         return found;
@@ -183,11 +179,8 @@ final class GradleFiles implements BuildFiles {
     public List<String> steps() {
         return files.stream()
                 .flatMap(file -> file.find(OUTSIDE).stream().map(file::position))
-                .map(
-                        place ->
-                                "Upgrade the projects outside this folder that "
-                                        + place
-                                        + " includes.")
+                .map(place ->
+                        "Upgrade the projects outside this folder that " + place + " includes.")
                 .toList();
     }
 

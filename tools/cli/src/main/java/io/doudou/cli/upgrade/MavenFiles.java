@@ -103,9 +103,8 @@ final class MavenFiles implements BuildFiles {
         return !passing.isEmpty()
                 && elements()
                         .filter(it -> it.is("artifactId") && it.text().equals("doudou-generator"))
-                        .allMatch(
-                                generator ->
-                                        passing.stream().anyMatch(it -> it.encloses(generator)));
+                        .allMatch(generator ->
+                                passing.stream().anyMatch(it -> it.encloses(generator)));
     }
 
     private Stream<PomElement> defaultsProperties() {
@@ -192,10 +191,9 @@ final class MavenFiles implements BuildFiles {
         var names = new PomVersions(elements().toList()).propertyNames();
         return OVERRIDE.matcher(text.text())
                 .results()
-                .filter(
-                        match ->
-                                names.contains(match.group(1))
-                                        && Versions.isEarlier(match.group(2), version))
+                .filter(match ->
+                        names.contains(match.group(1))
+                                && Versions.isEarlier(match.group(2), version))
                 .map(match -> Leftover.at(config, text, match.start(), match.group(2)))
                 .toList();
     }
@@ -205,13 +203,9 @@ final class MavenFiles implements BuildFiles {
             return new PomVersions(PomElement.all(pom, PomElement.read(pom)).toList())
                     .places().stream()
                             .filter(it -> Versions.isEarlier(it.text(), version))
-                            .map(
-                                    it ->
-                                            Leftover.at(
-                                                    pom,
-                                                    it.xml().file(),
-                                                    it.element().begin(),
-                                                    it.text()))
+                            .map(it ->
+                                    Leftover.at(
+                                            pom, it.xml().file(), it.element().begin(), it.text()))
                             .toList();
         } catch (Failure notUnderstood) {
             return List.of(); // Such as a template; it is no part of this build.

@@ -50,10 +50,8 @@ record SearchedFile(Path path, Kind kind, FileText content, String code) {
                 .matcher(content.text())
                 .results()
                 .filter(it -> it.group(1) != null)
-                .forEach(
-                        it ->
-                                code.replace(
-                                        it.start(1), it.end(1), " ".repeat(it.group(1).length())));
+                .forEach(it ->
+                        code.replace(it.start(1), it.end(1), " ".repeat(it.group(1).length())));
         return new SearchedFile(path, kind, content, code.toString());
     }
 

@@ -50,10 +50,8 @@ final class Searches {
         var programs = modulesWith(MAIN, project);
         return project.files(Kind.JAVA)
                 .filter(file -> !gateways.isEmpty() && file.has(APPLICATION))
-                .filter(
-                        file ->
-                                gateways.contains(file.module())
-                                        || !programs.contains(file.module()))
+                .filter(file ->
+                        gateways.contains(file.module()) || !programs.contains(file.module()))
                 .flatMap(file -> file.find(FILTER));
     }
 
@@ -115,11 +113,8 @@ final class Searches {
     static Stream<Place> generatedClients(ProjectText project) {
         var remote = Pattern.compile("@Remote\\b");
         return project.files(Kind.JAVA)
-                .filter(
-                        file ->
-                                file.content()
-                                        .text()
-                                        .startsWith("// Written by \"doudou svc http client"))
+                .filter(file ->
+                        file.content().text().startsWith("// Written by \"doudou svc http client"))
                 .flatMap(file -> file.find(remote));
     }
 }

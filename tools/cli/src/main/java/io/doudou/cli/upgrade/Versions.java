@@ -22,11 +22,10 @@ final class Versions {
      */
     static ReleaseNumber number(String version) {
         return ReleaseNumber.of(version)
-                .orElseThrow(
-                        () ->
-                                new Failure(
-                                        "'%s' is not a version of Doudou; write one such as 0.1.0"
-                                                .formatted(version)));
+                .orElseThrow(() ->
+                        new Failure(
+                                "'%s' is not a version of Doudou; write one such as 0.1.0"
+                                        .formatted(version)));
     }
 
     /**

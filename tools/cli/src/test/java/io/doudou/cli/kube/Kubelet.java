@@ -130,10 +130,8 @@ public final class Kubelet implements AutoCloseable {
     private static String expanded(String value, Map<String, String> earlier) {
         return REFERENCE
                 .matcher(value)
-                .replaceAll(
-                        it ->
-                                Matcher.quoteReplacement(
-                                        earlier.getOrDefault(it.group(1), it.group())));
+                .replaceAll(it ->
+                        Matcher.quoteReplacement(earlier.getOrDefault(it.group(1), it.group())));
     }
 
     private Map<String, String> data(String namespace, String kind, Json reference) {
@@ -151,13 +149,10 @@ public final class Kubelet implements AutoCloseable {
             source.json()
                     .at("data")
                     .members()
-                    .forEach(
-                            (key, value) ->
-                                    values.put(
-                                            key,
-                                            source.is("Secret")
-                                                    ? source.secretValue(key)
-                                                    : value.text()));
+                    .forEach((key, value) ->
+                            values.put(
+                                    key,
+                                    source.is("Secret") ? source.secretValue(key) : value.text()));
         }
         return values;
     }

@@ -70,11 +70,10 @@ class OpenByDefaultTest {
         Files.writeString(folder.resolve(".env"), "GDD_BROKER=http\n");
 
         assertThat(ProjectManifests.write(folder, "usersvc", "usersvc:v1"))
-                .allSatisfy(
-                        it ->
-                                assertThat(it.file())
-                                        .content()
-                                        .containsPattern("- port: 6060\\s+from:\\s+- podSelector"));
+                .allSatisfy(it ->
+                        assertThat(it.file())
+                                .content()
+                                .containsPattern("- port: 6060\\s+from:\\s+- podSelector"));
     }
 
     private static Map<String, String> documented(int column) throws IOException {

@@ -20,12 +20,9 @@ public final class ProjectManifests {
             nonSecret(
                     Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                             .map(Path::of)
-                            .filter(
-                                    it ->
-                                            Files.isDirectory(it)
-                                                    || it.getFileName()
-                                                            .toString()
-                                                            .startsWith("doudou-"))
+                            .filter(it ->
+                                    Files.isDirectory(it)
+                                            || it.getFileName().toString().startsWith("doudou-"))
                             .toList());
 
     private ProjectManifests() {}

@@ -59,13 +59,12 @@ public record Table(
     /** The columns of these parts. */
     public static Stream<Column> columns(List<Part> parts) {
         return parts.stream()
-                .flatMap(
-                        part ->
-                                switch (part) {
-                                    case Column column -> Stream.of(column);
-                                    case Embedded embedded -> columns(embedded.parts());
-                                    case Children _ -> Stream.empty();
-                                });
+                .flatMap(part ->
+                        switch (part) {
+                            case Column column -> Stream.of(column);
+                            case Embedded embedded -> columns(embedded.parts());
+                            case Children _ -> Stream.empty();
+                        });
     }
 
     /** The mapping of one record component: a column, an embedded record or a list of children. */

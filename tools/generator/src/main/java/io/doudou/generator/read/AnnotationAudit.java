@@ -115,12 +115,11 @@ final class AnnotationAudit {
                             // The readers of routes check their own annotations.
                             .filter(each -> each.family() != AnnotationFamily.ROUTE)
                             .filter(each -> matters.test(each.family()))
-                            .forEach(
-                                    each ->
-                                            report(
-                                                    each.hides() || leavesOpen(each, part, type),
-                                                    site(subject, usedAt),
-                                                    each.message()));
+                            .forEach(each ->
+                                    report(
+                                            each.hides() || leavesOpen(each, part, type),
+                                            site(subject, usedAt),
+                                            each.message()));
                 }
             }
         }
@@ -155,14 +154,12 @@ final class AnnotationAudit {
             Element part, Element subject, List<AnnotationMirror> annotations) {
         return annotations.stream()
                 .filter(each -> !ledger.isApplied(subject, each))
-                .flatMap(
-                        each ->
-                                causes(each, new HashSet<>()).stream()
-                                        .flatMap(cause -> unapplied(subject, each, cause).stream()))
-                .filter(
-                        each ->
-                                Stream.of(part, RecordMembers.field(subject), root)
-                                        .noneMatch(at -> isHandledElsewhere(at, each.written())));
+                .flatMap(each ->
+                        causes(each, new HashSet<>()).stream()
+                                .flatMap(cause -> unapplied(subject, each, cause).stream()))
+                .filter(each ->
+                        Stream.of(part, RecordMembers.field(subject), root)
+                                .noneMatch(at -> isHandledElsewhere(at, each.written())));
     }
 
     /** The annotation if it has a family; else those that it is composed of, or repeats. */
@@ -193,15 +190,11 @@ final class AnnotationAudit {
         boolean isJson = family == AnnotationFamily.JSON;
         var rest = new TreeMap<>(given);
         rest.entrySet()
-                .removeIf(
-                        each ->
-                                ledger.isApplied(subject, written, each.getKey())
-                                        || (isJson
-                                                && json.agrees(
-                                                        subject,
-                                                        name,
-                                                        each.getKey(),
-                                                        each.getValue())));
+                .removeIf(each ->
+                        ledger.isApplied(subject, written, each.getKey())
+                                || (isJson
+                                        && json.agrees(
+                                                subject, name, each.getKey(), each.getValue())));
         boolean isOnResult = name.equals("Valid") && subject.getKind() == ElementKind.METHOD;
         boolean isMet = given.isEmpty() ? ALWAYS_MET.contains(name) && !isOnResult : rest.isEmpty();
         return isMet || (isJson && json.agrees(subject, name, given))

@@ -66,10 +66,8 @@ public final class Annotations {
     static Object value(AnnotationMirror annotation, String member) {
         return Optional.ofNullable(explicit(annotation).get(member))
                 .or(() -> defaultValue(type(annotation), member))
-                .orElseThrow(
-                        () ->
-                                new IllegalArgumentException(
-                                        name(annotation) + " has no member " + member))
+                .orElseThrow(() ->
+                        new IllegalArgumentException(name(annotation) + " has no member " + member))
                 .getValue();
     }
 
@@ -170,10 +168,9 @@ public final class Annotations {
     static boolean contain(List<? extends AnnotationMirror> all, AnnotationMirror annotation) {
         return all.contains(annotation)
                 || all.stream()
-                        .anyMatch(
-                                each ->
-                                        name(each).equals(name(annotation))
-                                                && given(each).equals(given(annotation)));
+                        .anyMatch(each ->
+                                name(each).equals(name(annotation))
+                                        && given(each).equals(given(annotation)));
     }
 
     /** The attributes that are written out, as texts. This works without the annotation's class. */

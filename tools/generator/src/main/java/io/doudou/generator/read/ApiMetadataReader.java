@@ -80,15 +80,14 @@ final class ApiMetadataReader {
     /** A scheme's {@code name} becomes its key, and its parameter name becomes {@code name}. */
     private static Map<String, Object> scheme(Map<String, Object> attributes) {
         var scheme = new LinkedHashMap<String, Object>();
-        attributes.forEach(
-                (name, value) -> {
-                    switch (name) {
-                        case "name" -> {}
-                        case "paramName" -> scheme.put("name", value);
-                        case "flows" -> scheme.put(name, flows(map(value)));
-                        default -> scheme.put(name, value);
-                    }
-                });
+        attributes.forEach((name, value) -> {
+            switch (name) {
+                case "name" -> {}
+                case "paramName" -> scheme.put("name", value);
+                case "flows" -> scheme.put(name, flows(map(value)));
+                default -> scheme.put(name, value);
+            }
+        });
         return scheme;
     }
 
@@ -113,10 +112,8 @@ final class ApiMetadataReader {
         var all = new ArrayList<Map<String, Object>>();
         Annotations.find(element, SWAGGER + one).ifPresent(each -> all.add(applied(element, each)));
         Annotations.find(element, SWAGGER + container)
-                .ifPresent(
-                        each ->
-                                list(applied(element, each).get("value"))
-                                        .forEach(in -> all.add(map(in))));
+                .ifPresent(each ->
+                        list(applied(element, each).get("value")).forEach(in -> all.add(map(in))));
         return all;
     }
 
@@ -129,13 +126,12 @@ final class ApiMetadataReader {
                         : name -> !IGNORED.contains(name);
         annotation
                 .getElementValues()
-                .forEach(
-                        (member, value) -> {
-                            var name = member.getSimpleName().toString();
-                            if (isCopied.test(name) && attributeNames(value).allMatch(isCopied)) {
-                                ledger.applyAttribute(element, Annotations.name(annotation), name);
-                            }
-                        });
+                .forEach((member, value) -> {
+                    var name = member.getSimpleName().toString();
+                    if (isCopied.test(name) && attributeNames(value).allMatch(isCopied)) {
+                        ledger.applyAttribute(element, Annotations.name(annotation), name);
+                    }
+                });
         return members(annotation);
     }
 

@@ -94,12 +94,11 @@ record ChildLink(
             error("mappedBy names %s, which the child lacks: name its foreign key", mappedBy);
         }
         found.filter(column -> !holdsKey(column))
-                .ifPresent(
-                        column ->
-                                error(
-                                        "%s must hold the owner's key: give it the key's type, and"
-                                                + " let inserts write it",
-                                        column.component()));
+                .ifPresent(column ->
+                        error(
+                                "%s must hold the owner's key: give it the key's type, and"
+                                        + " let inserts write it",
+                                column.component()));
         return found;
     }
 

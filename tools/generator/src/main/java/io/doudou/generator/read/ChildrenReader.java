@@ -62,16 +62,15 @@ record ChildrenReader(
         var record = element().filter(this::canBeOwned).filter(_ -> hasSimpleKey());
         new ChildrenAttributes(context, field, here).check();
         return record.map(type -> checkTenant(type, reader.readOwned(asOwner(type), here)))
-                .map(
-                        table ->
-                                new ChildLink(
-                                                context,
-                                                owner.table(),
-                                                key.getFirst(),
-                                                owner.tenant(),
-                                                field,
-                                                here)
-                                        .of(table));
+                .map(table ->
+                        new ChildLink(
+                                        context,
+                                        owner.table(),
+                                        key.getFirst(),
+                                        owner.tenant(),
+                                        field,
+                                        here)
+                                .of(table));
     }
 
     /** A child without a DAO of its own may leave the column to its owner. */

@@ -30,12 +30,11 @@ record ColumnOverrides(String path, Map<String, AnnotationMirror> columns) {
             inner.put(name(each), (AnnotationMirror) Annotations.value(each, "column"));
         }
         var prefix = field.getSimpleName() + ".";
-        columns.forEach(
-                (name, column) -> {
-                    if (name.startsWith(prefix)) {
-                        inner.put(name.substring(prefix.length()), column);
-                    }
-                });
+        columns.forEach((name, column) -> {
+            if (name.startsWith(prefix)) {
+                inner.put(name.substring(prefix.length()), column);
+            }
+        });
         return new ColumnOverrides(path + snake(field) + "_", inner);
     }
 

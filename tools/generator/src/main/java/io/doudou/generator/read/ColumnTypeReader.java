@@ -83,21 +83,19 @@ record ColumnTypeReader(
         var name = Signatures.of(type.getKind().isPrimitive() ? boxed(type) : type);
         converters.stream()
                 .filter(_ -> !Annotations.has(field, CONVERT))
-                .filter(
-                        it ->
-                                Annotations.find(it, PERSISTENCE + "Converter")
-                                        .map(each -> Annotations.value(each, "autoApply"))
-                                        .orElse(false)
-                                        .equals(true))
+                .filter(it ->
+                        Annotations.find(it, PERSISTENCE + "Converter")
+                                .map(each -> Annotations.value(each, "autoApply"))
+                                .orElse(false)
+                                .equals(true))
                 .flatMap(it -> ConverterClass.of(it, ConverterClass.OF_JPA).stream())
                 .filter(it -> Signatures.of(it.converted()).equals(name))
-                .forEach(
-                        it ->
-                                context.problems()
-                                        .tolerate(
-                                                here,
-                                                "a DAO applies no converter by itself: write @Convert(converter = %s.class), or disableConversion = true"
-                                                        .formatted(it.type().getSimpleName())));
+                .forEach(it ->
+                        context.problems()
+                                .tolerate(
+                                        here,
+                                        "a DAO applies no converter by itself: write @Convert(converter = %s.class), or disableConversion = true"
+                                                .formatted(it.type().getSimpleName())));
     }
 
     /** The same use of another type. */
@@ -350,10 +348,9 @@ record ColumnTypeReader(
         boolean isMapped =
                 context.ledger()
                         .type(record.name())
-                        .filter(
-                                it ->
-                                        Annotations.has(it, PERSISTENCE + "Embeddable")
-                                                || Annotations.has(it, PERSISTENCE + "Table"))
+                        .filter(it ->
+                                Annotations.has(it, PERSISTENCE + "Embeddable")
+                                        || Annotations.has(it, PERSISTENCE + "Table"))
                         .isPresent();
         if (!isMapped
                 && components.size() == 1

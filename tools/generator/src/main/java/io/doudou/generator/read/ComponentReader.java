@@ -107,10 +107,8 @@ final class ComponentReader {
     private static List<AnnotationMirror> onlyOnField(Element field, List<AnnotationMirror> known) {
         var others = Annotations.expandRepeated(known);
         return Annotations.expandRepeated(field.getAnnotationMirrors()).stream()
-                .filter(
-                        each ->
-                                Annotations.isConstraint(each)
-                                        && !Annotations.contain(others, each))
+                .filter(each ->
+                        Annotations.isConstraint(each) && !Annotations.contain(others, each))
                 .toList();
     }
 

@@ -46,15 +46,11 @@ final class ConstraintMessage {
         return isDefault(use) || hasExpression(use)
                 ? defaultMessage
                 : NAME.matcher(use.text("message"))
-                        .replaceAll(
-                                name ->
-                                        Matcher.quoteReplacement(
-                                                name.group(1) == null
-                                                        ? name.group(2)
-                                                        : value(
-                                                                use,
-                                                                name.group(1),
-                                                                defaultMessage)));
+                        .replaceAll(name ->
+                                Matcher.quoteReplacement(
+                                        name.group(1) == null
+                                                ? name.group(2)
+                                                : value(use, name.group(1), defaultMessage)));
     }
 
     private static String value(ConstraintUse use, String name, String defaultMessage) {

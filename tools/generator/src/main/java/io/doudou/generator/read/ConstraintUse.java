@@ -160,12 +160,11 @@ record ConstraintUse(
     private static List<ConstraintUse> overrides(ExecutableElement member) {
         return member.getAnnotationMirrors().stream()
                 .map(ConstraintUse::of)
-                .flatMap(
-                        each ->
-                                each.name().equals(OVERRIDES + ".List")
-                                        ? Annotations.nested(each.value("value")).stream()
-                                                .map(ConstraintUse::of)
-                                        : Stream.of(each))
+                .flatMap(each ->
+                        each.name().equals(OVERRIDES + ".List")
+                                ? Annotations.nested(each.value("value")).stream()
+                                        .map(ConstraintUse::of)
+                                : Stream.of(each))
                 .filter(each -> each.name().equals(OVERRIDES))
                 .toList();
     }

@@ -57,10 +57,9 @@ record ConverterClass(TypeElement type, DeclaredType converted, TypeMirror value
                         && type.getKind() == ElementKind.CLASS;
         boolean hasConstructor =
                 ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
-                        .anyMatch(
-                                it ->
-                                        it.getParameters().isEmpty()
-                                                && !it.getModifiers().contains(Modifier.PRIVATE));
+                        .anyMatch(it ->
+                                it.getParameters().isEmpty()
+                                        && !it.getModifiers().contains(Modifier.PRIVATE));
         return hasConstructor
                         && !isInner
                         && !modifiers.contains(Modifier.ABSTRACT)

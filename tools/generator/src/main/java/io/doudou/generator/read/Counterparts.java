@@ -39,21 +39,20 @@ final class Counterparts {
 
     private static String property(Map<String, String> attributes) {
         return attributes.entrySet().stream()
-                .map(
-                        each ->
-                                switch (each.getKey()) {
-                                    case "value" ->
-                                            "write @JsonName(\""
-                                                    + each.getValue()
-                                                    + "\") on a component or constant";
-                                    case "access" ->
-                                            each.getValue().equals("READ_ONLY")
-                                                    ? "write @ReadOnly"
-                                                    : "write @WriteOnly";
-                                    case "required" -> "a component is optional if it is @Nullable";
-                                    case "defaultValue" -> "write @Default";
-                                    default -> "remove " + each.getKey();
-                                })
+                .map(each ->
+                        switch (each.getKey()) {
+                            case "value" ->
+                                    "write @JsonName(\""
+                                            + each.getValue()
+                                            + "\") on a component or constant";
+                            case "access" ->
+                                    each.getValue().equals("READ_ONLY")
+                                            ? "write @ReadOnly"
+                                            : "write @WriteOnly";
+                            case "required" -> "a component is optional if it is @Nullable";
+                            case "defaultValue" -> "write @Default";
+                            default -> "remove " + each.getKey();
+                        })
                 .collect(Collectors.joining("; "));
     }
 

@@ -55,11 +55,8 @@ final class CustomConstraintReader {
     private Optional<Limit> readExactly(ConstraintUse use, Type type, Site site) {
         int wrappers = type instanceof Type.Scalar scalar ? scalar.wrappers().size() : 0;
         return use.validators().stream()
-                .filter(
-                        each ->
-                                validated(each)
-                                        .filter(accepted -> accepts(accepted, type))
-                                        .isPresent())
+                .filter(each ->
+                        validated(each).filter(accepted -> accepts(accepted, type)).isPresent())
                 .max(Comparator.comparingInt(each -> specificity(validated(each).orElseThrow())))
                 .map(each -> limit(use, each, wrappers, site));
     }
@@ -69,10 +66,9 @@ final class CustomConstraintReader {
                 "the validator %s of @%s ".formatted(validator.getSimpleName(), use.simpleName());
         var advice = ": check the value in the service's method instead";
         if (ElementFilter.constructorsIn(validator.getEnclosedElements()).stream()
-                .noneMatch(
-                        each ->
-                                each.getParameters().isEmpty()
-                                        && !each.getModifiers().contains(Modifier.PRIVATE))) {
+                .noneMatch(each ->
+                        each.getParameters().isEmpty()
+                                && !each.getModifiers().contains(Modifier.PRIVATE))) {
             context.reportError(site, name + "has no constructor without parameters" + advice);
             return new Limit.Composed(Limit.Composed.Kind.ALL, List.of());
         }
@@ -90,12 +86,11 @@ final class CustomConstraintReader {
         return Supertypes.outsideJdk(validator).stream()
                 .filter(each -> each.getKind().isClass())
                 .flatMap(each -> each.getEnclosedElements().stream())
-                .anyMatch(
-                        each ->
-                                isHibernateInitializer(each)
-                                        || each.getAnnotationMirrors().stream()
-                                                .map(Annotations::simpleName)
-                                                .anyMatch(INJECTING::contains));
+                .anyMatch(each ->
+                        isHibernateInitializer(each)
+                                || each.getAnnotationMirrors().stream()
+                                        .map(Annotations::simpleName)
+                                        .anyMatch(INJECTING::contains));
     }
 
     private static boolean isHibernateInitializer(Element member) {
@@ -109,11 +104,10 @@ final class CustomConstraintReader {
             return Optional.of(type.getTypeParameters().get(1).asType());
         }
         return Supertypes.direct(type).stream()
-                .flatMap(
-                        parent ->
-                                validated((TypeElement) parent.asElement())
-                                        .map(found -> Supertypes.argument(parent, found))
-                                        .stream())
+                .flatMap(parent ->
+                        validated((TypeElement) parent.asElement())
+                                .map(found -> Supertypes.argument(parent, found))
+                                .stream())
                 .findFirst();
     }
 
@@ -143,10 +137,8 @@ final class CustomConstraintReader {
             case DeclaredType declared ->
                     isObject(declared)
                             || element(type)
-                                    .filter(
-                                            each ->
-                                                    Supertypes.of(each)
-                                                            .contains(declared.asElement()))
+                                    .filter(each ->
+                                            Supertypes.of(each).contains(declared.asElement()))
                                     .isPresent();
             case TypeVariable variable -> accepts(variable.getUpperBound(), type);
             default ->
@@ -209,10 +201,9 @@ final class CustomConstraintReader {
     private String code(ConstraintUse nested) {
         var entries =
                 members(nested).entrySet().stream()
-                        .map(
-                                each ->
-                                        "java.util.Map.entry(\"%s\", %s)"
-                                                .formatted(each.getKey(), each.getValue()))
+                        .map(each ->
+                                "java.util.Map.entry(\"%s\", %s)"
+                                        .formatted(each.getKey(), each.getValue()))
                         .collect(Collectors.joining(", "));
         return "io.doudou.http.Validators.annotation(%s.class, java.util.Map.ofEntries(%s))"
                 .formatted(nested.name(), entries);

@@ -221,11 +221,10 @@ final class DeclarationReader {
 
     private Limit.Length memberCount(TypeElement element) {
         return Annotations.find(element, "io.doudou.service.MemberCount")
-                .map(
-                        each ->
-                                new Limit.Length(
-                                        (int) Annotations.value(each, "min"),
-                                        (int) Annotations.value(each, "max")))
+                .map(each ->
+                        new Limit.Length(
+                                (int) Annotations.value(each, "min"),
+                                (int) Annotations.value(each, "max")))
                 .orElse(Declaration.RecordType.ANY_COUNT);
     }
 

@@ -158,10 +158,8 @@ public final class EclipseElements {
     private static @Nullable Object call(Object owner, String name, Object... arguments)
             throws ReflectiveOperationException {
         return Stream.of(owner.getClass().getMethods())
-                .filter(
-                        each ->
-                                each.getName().equals(name)
-                                        && each.getParameterCount() == arguments.length)
+                .filter(each ->
+                        each.getName().equals(name) && each.getParameterCount() == arguments.length)
                 .findFirst()
                 .orElseThrow(NoSuchMethodException::new)
                 .invoke(owner, arguments);

@@ -101,10 +101,9 @@ record EnumCodes(TypeElement type, String field) {
                         && index < arguments.size()
                         && store.typeSymbol().equals(model.thisClass().asSymbol())
                         && arguments.subList(0, arguments.size() - 1).stream()
-                                .allMatch(
-                                        it ->
-                                                it instanceof ConstantInstruction
-                                                        || it.opcode() == Opcode.GETSTATIC)
+                                .allMatch(it ->
+                                        it instanceof ConstantInstruction
+                                                || it.opcode() == Opcode.GETSTATIC)
                         && arguments.get(index) instanceof ConstantInstruction code) {
                     codes.put(store.name().stringValue(), code.constantValue().toString());
                 }

@@ -56,13 +56,12 @@ record FillReader(ReaderContext context, Element field, TypeUse use, Site here) 
     Set<Trait> traits(ColumnAttributes attributes) {
         var traits = EnumSet.noneOf(Trait.class);
         Annotations.find(field, GENERATED).ifPresent(it -> traits.add(generated(it)));
-        STAMPS.forEach(
-                (name, trait) -> {
-                    if (Annotations.has(field, "io.doudou.data." + name)) {
-                        checkStamp(name, traits.isEmpty(), attributes);
-                        traits.add(trait);
-                    }
-                });
+        STAMPS.forEach((name, trait) -> {
+            if (Annotations.has(field, "io.doudou.data." + name)) {
+                checkStamp(name, traits.isEmpty(), attributes);
+                traits.add(trait);
+            }
+        });
         if (Annotations.has(field, "io.doudou.data.TenantId")) {
             checkTenant(traits.isEmpty() && attributes.insertable());
             traits.add(Trait.TENANT);
@@ -155,15 +154,11 @@ record FillReader(ReaderContext context, Element field, TypeUse use, Site here) 
                 Annotations.find(field, GENERATED).map(it -> Annotations.value(it, "generator"));
         return Stream.of(field, field.getEnclosingElement())
                 .<AnnotationMirror>flatMap(it -> Annotations.find(it, GENERATOR).stream())
-                .filter(
-                        it ->
-                                wanted.filter(
-                                                name ->
-                                                        name.equals("")
-                                                                || name.equals(
-                                                                        Annotations.value(
-                                                                                it, "name")))
-                                        .isPresent())
+                .filter(it ->
+                        wanted.filter(name ->
+                                        name.equals("")
+                                                || name.equals(Annotations.value(it, "name")))
+                                .isPresent())
                 .findFirst();
     }
 

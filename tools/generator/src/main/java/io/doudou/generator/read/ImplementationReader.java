@@ -73,11 +73,8 @@ public final class ImplementationReader extends ModelReader {
         var routes = reading.elements().getTypeElement(type.getQualifiedName() + "Routes");
         return routes != null
                 && ElementFilter.methodsIn(routes.getEnclosedElements()).stream()
-                        .anyMatch(
-                                each ->
-                                        each.getReturnType()
-                                                .toString()
-                                                .equals("io.doudou.http.Routes"));
+                        .anyMatch(each ->
+                                each.getReturnType().toString().equals("io.doudou.http.Routes"));
     }
 
     @Override
@@ -106,10 +103,8 @@ public final class ImplementationReader extends ModelReader {
                 && implementation.getEnclosedElements().stream()
                         .flatMap(each -> each.getAnnotationMirrors().stream())
                         .map(Annotations::name)
-                        .noneMatch(
-                                name ->
-                                        name.startsWith("org.junit.")
-                                                || name.startsWith("org.testng."));
+                        .noneMatch(name ->
+                                name.startsWith("org.junit.") || name.startsWith("org.testng."));
     }
 
     private void report(
@@ -158,18 +153,14 @@ public final class ImplementationReader extends ModelReader {
         return contracts.stream()
                 .flatMap(each -> Supertypes.outsideJdk(each).stream())
                 .flatMap(each -> ElementFilter.methodsIn(each.getEnclosedElements()).stream())
-                .filter(
-                        each ->
-                                each.getSimpleName().equals(method.getSimpleName())
-                                        && each.getParameters().size()
-                                                == method.getParameters().size())
+                .filter(each ->
+                        each.getSimpleName().equals(method.getSimpleName())
+                                && each.getParameters().size() == method.getParameters().size())
                 // A method of an unrelated interface overrides nothing, but has the same
                 // implementation.
-                .filter(
-                        each ->
-                                method.getModifiers().contains(Modifier.ABSTRACT)
-                                        || reading.elements()
-                                                .overrides(method, each, implementation))
+                .filter(each ->
+                        method.getModifiers().contains(Modifier.ABSTRACT)
+                                || reading.elements().overrides(method, each, implementation))
                 .limit(1)
                 .toList();
     }

@@ -37,11 +37,10 @@ final class InterfaceSettingsReader {
         }
         var version =
                 Annotations.find(service, VERSION)
-                        .map(
-                                each ->
-                                        new InterfaceSettings.Version(
-                                                (String) Annotations.value(each, "header"),
-                                                (String) Annotations.value(each, "value")));
+                        .map(each ->
+                                new InterfaceSettings.Version(
+                                        (String) Annotations.value(each, "header"),
+                                        (String) Annotations.value(each, "value")));
         return new InterfaceSettings(
                 errors(service, site),
                 version,

@@ -169,12 +169,11 @@ final class InvariantReader {
         return ConstraintUse.among(mirrors).stream()
                 .filter(each -> isNullable ? each.hasNotNull() : each.refusesNull())
                 .findFirst()
-                .map(
-                        each ->
-                                List.of(
-                                        new Constraint(
-                                                new Limit.NotNullLimit(),
-                                                ConstraintMessage.of(each, NOT_NULL))))
+                .map(each ->
+                        List.of(
+                                new Constraint(
+                                        new Limit.NotNullLimit(),
+                                        ConstraintMessage.of(each, NOT_NULL))))
                 .orElseGet(() -> isNullable ? List.of() : ifNull(others));
     }
 

@@ -150,10 +150,9 @@ final class JsonAnnotations {
         return element.getKind() == ElementKind.RECORD
                 && ((TypeElement) element)
                         .getRecordComponents().stream()
-                                .allMatch(
-                                        each ->
-                                                !has(each, "OtherMembers")
-                                                        && names.contains(wireName(each)));
+                                .allMatch(each ->
+                                        !has(each, "OtherMembers")
+                                                && names.contains(wireName(each)));
     }
 
     private boolean lacksMembers(Element element, List<String> names) {

@@ -15,10 +15,8 @@ public final class Nesting {
     /** The types among the elements, each followed by all that it contains. */
     public static Stream<TypeElement> withNested(Collection<? extends Element> candidates) {
         return ElementFilter.typesIn(candidates).stream()
-                .flatMap(
-                        type ->
-                                Stream.concat(
-                                        Stream.of(type), withNested(type.getEnclosedElements())));
+                .flatMap(type ->
+                        Stream.concat(Stream.of(type), withNested(type.getEnclosedElements())));
     }
 
     /** The top-level type of a type or member. */

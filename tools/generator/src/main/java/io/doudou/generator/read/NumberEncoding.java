@@ -88,13 +88,12 @@ enum NumberEncoding {
 
     private Optional<Type> applyTo(TypeUse element, Function<TypeUse, Type> wrap) {
         return applyTo(element.type())
-                .map(
-                        type ->
-                                new TypeUse(
-                                        type,
-                                        element.nullable(),
-                                        element.constraints(),
-                                        element.refusesNull()))
+                .map(type ->
+                        new TypeUse(
+                                type,
+                                element.nullable(),
+                                element.constraints(),
+                                element.refusesNull()))
                 .map(wrap);
     }
 }

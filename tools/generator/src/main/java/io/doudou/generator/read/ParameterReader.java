@@ -68,10 +68,8 @@ final class ParameterReader {
         }
         boolean hasBody =
                 drafts.stream()
-                        .anyMatch(
-                                draft ->
-                                        draft.place() == Place.BODY
-                                                || draft.place() == Place.CONTENT);
+                        .anyMatch(draft ->
+                                draft.place() == Place.BODY || draft.place() == Place.CONTENT);
         return drafts.stream().map(draft -> parameter(draft, hasBody, doc)).toList();
     }
 
@@ -198,10 +196,8 @@ final class ParameterReader {
                 && (use.element().isEmpty()
                         || use.constraints().stream()
                                 .flatMap(each -> each.limit().parts().stream())
-                                .anyMatch(
-                                        each ->
-                                                each instanceof Limit.Length length
-                                                        && length.min() > 0));
+                                .anyMatch(each ->
+                                        each instanceof Limit.Length length && length.min() > 0));
     }
 
     /** A parameter whose location still depends on whether another parameter is the body. */

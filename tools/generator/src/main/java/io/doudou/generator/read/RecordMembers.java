@@ -47,12 +47,11 @@ final class RecordMembers {
             case METHOD ->
                     ((ExecutableElement) part).getParameters().isEmpty()
                             ? named(record, name)
-                                    .or(
-                                            () ->
-                                                    named(
-                                                            record,
-                                                            InvariantReader.property(
-                                                                    (ExecutableElement) part)))
+                                    .or(() ->
+                                            named(
+                                                    record,
+                                                    InvariantReader.property(
+                                                            (ExecutableElement) part)))
                             : Optional.empty();
             case PARAMETER -> ofParameter(record, part);
             default -> Optional.empty();

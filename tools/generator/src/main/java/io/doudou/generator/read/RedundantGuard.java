@@ -38,11 +38,9 @@ final class RedundantGuard {
         var methods =
                 ElementFilter.methodsIn(context.elements().getAllMembers(service)).stream()
                         .filter(each -> each.getModifiers().contains(Modifier.ABSTRACT))
-                        .filter(
-                                each ->
-                                        part.getKind() != ElementKind.METHOD
-                                                || each.getSimpleName()
-                                                        .equals(part.getSimpleName()))
+                        .filter(each ->
+                                part.getKind() != ElementKind.METHOD
+                                        || each.getSimpleName().equals(part.getSimpleName()))
                         .toList();
         return guard.isDirect()
                 && !methods.isEmpty()

@@ -37,11 +37,10 @@ public record RelatedTopics(ExecutableElement first, ExecutableElement second, S
                         .filter(it -> !topic(it).isEmpty() && it.getParameters().size() == 1)
                         .toList();
         return methods.stream()
-                .flatMap(
-                        second ->
-                                methods.stream()
-                                        .takeWhile(first -> !first.equals(second))
-                                        .flatMap(first -> of(first, second)))
+                .flatMap(second ->
+                        methods.stream()
+                                .takeWhile(first -> !first.equals(second))
+                                .flatMap(first -> of(first, second)))
                 .findFirst();
     }
 
@@ -76,12 +75,10 @@ public record RelatedTopics(ExecutableElement first, ExecutableElement second, S
         var event = method.getParameters().getFirst().asType();
         var ids = new ArrayList<>(idsIn(event, decapitalized(event)));
         accessors(event)
-                .forEach(
-                        part ->
-                                idsIn(part.getReturnType(), part.getSimpleName().toString())
-                                        .stream()
-                                        .filter(id -> !id.equals("id"))
-                                        .forEach(ids::add));
+                .forEach(part ->
+                        idsIn(part.getReturnType(), part.getSimpleName().toString()).stream()
+                                .filter(id -> !id.equals("id"))
+                                .forEach(ids::add));
         return ids;
     }
 

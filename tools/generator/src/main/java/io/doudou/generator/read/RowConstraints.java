@@ -93,10 +93,9 @@ record RowConstraints(ReaderContext context) {
                 .map(Annotations::expandRepeated)
                 .flatMap(List::stream)
                 .filter(Annotations::isConstraint)
-                .map(
-                        each ->
-                                "a DAO checks only constraints of components, not @%s on a record or method: write @Table(check = ...) for the table, and keep this one on the record of a request"
-                                        .formatted(Annotations.simpleName(each)))
+                .map(each ->
+                        "a DAO checks only constraints of components, not @%s on a record or method: write @Table(check = ...) for the table, and keep this one on the record of a request"
+                                .formatted(Annotations.simpleName(each)))
                 .forEach(message -> context.problems().tolerate(site, message));
     }
 }

@@ -171,12 +171,10 @@ final class RuleReader {
      */
     Table.Rules of(TypeElement record, Table.Column tenant) {
         var name = tenant.name();
-        indexes.replaceAll(
-                it ->
-                        it.columns().contains(name) || global.containsAll(it.columns())
-                                ? it
-                                : new Table.Index(
-                                        "", true, List.of(name, it.columns().getFirst())));
+        indexes.replaceAll(it ->
+                it.columns().contains(name) || global.containsAll(it.columns())
+                        ? it
+                        : new Table.Index("", true, List.of(name, it.columns().getFirst())));
         return of(record);
     }
 

@@ -72,14 +72,13 @@ public final class SharedTables {
 
     private static boolean hasTenant(Element record, int depth) {
         return ElementFilter.fieldsIn(record.getEnclosedElements()).stream()
-                .anyMatch(
-                        field ->
-                                Annotations.has(field, "io.doudou.data.TenantId")
-                                        || (depth > 0
-                                                && Annotations.has(
-                                                        field, TableReader.PERSISTENCE + "Embedded")
-                                                && field.asType() instanceof DeclaredType embedded
-                                                && hasTenant(embedded.asElement(), depth - 1)));
+                .anyMatch(field ->
+                        Annotations.has(field, "io.doudou.data.TenantId")
+                                || (depth > 0
+                                        && Annotations.has(
+                                                field, TableReader.PERSISTENCE + "Embedded")
+                                        && field.asType() instanceof DeclaredType embedded
+                                        && hasTenant(embedded.asElement(), depth - 1)));
     }
 
     private static Element packageOf(TypeElement record) {

@@ -138,12 +138,11 @@ public final class TableReader extends ModelReader {
                     .map(Table::name)
                     .sorted()
                     .findFirst()
-                    .ifPresent(
-                            other ->
-                                    reading.report(
-                                            StricterRule.CLOSED_TENANTS,
-                                            site,
-                                            SharedTables.undeclared(table.name(), other)));
+                    .ifPresent(other ->
+                            reading.report(
+                                    StricterRule.CLOSED_TENANTS,
+                                    site,
+                                    SharedTables.undeclared(table.name(), other)));
         }
     }
 

@@ -122,11 +122,10 @@ record TenantKeys(ReaderContext context, Site site, Map<String, Table> targets) 
                 || isGlobal(table, column)
                 || table.rules().foreignKeys().stream()
                         .filter(key -> key.column().equalsIgnoreCase(column))
-                        .anyMatch(
-                                key ->
-                                        target(key)
-                                                .filter(it -> identifies(it, key.referenced()))
-                                                .isPresent());
+                        .anyMatch(key ->
+                                target(key)
+                                        .filter(it -> identifies(it, key.referenced()))
+                                        .isPresent());
     }
 
     private static boolean isTenant(Table table, String column) {

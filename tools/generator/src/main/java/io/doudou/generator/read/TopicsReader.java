@@ -177,25 +177,23 @@ public final class TopicsReader extends ModelReader {
                 .flatMap(key -> accessor(type, key))
                 .map(accessor -> Supertypes.argument(event, accessor.getReturnType()))
                 .filter(key -> key.getKind() == TypeKind.DECLARED)
-                .flatMap(
-                        key ->
-                                declarations
-                                        .converters()
-                                        .within(
-                                                type,
-                                                () ->
-                                                        declarations
-                                                                .wrappers()
-                                                                .read((DeclaredType) key, here)))
+                .flatMap(key ->
+                        declarations
+                                .converters()
+                                .within(
+                                        type,
+                                        () ->
+                                                declarations
+                                                        .wrappers()
+                                                        .read((DeclaredType) key, here)))
                 .map(Type.Scalar.class::cast);
     }
 
     private Optional<ExecutableElement> accessor(TypeElement type, String name) {
         return ElementFilter.methodsIn(reading.elements().getAllMembers(type)).stream()
-                .filter(
-                        method ->
-                                method.getSimpleName().contentEquals(name)
-                                        && method.getParameters().isEmpty())
+                .filter(method ->
+                        method.getSimpleName().contentEquals(name)
+                                && method.getParameters().isEmpty())
                 .findFirst();
     }
 

@@ -36,12 +36,11 @@ final class UnappliedAttributes {
         overrides.column(element).ifPresent(column -> checkColumn(column, use));
         find("JoinColumn").ifPresent(join -> checkJoin(join, use));
         find("ManyToOne")
-                .ifPresent(
-                        reference ->
-                                refuse(
-                                        reference,
-                                        "write @ForeignKey(options = \"on delete cascade\")",
-                                        "cascade"));
+                .ifPresent(reference ->
+                        refuse(
+                                reference,
+                                "write @ForeignKey(options = \"on delete cascade\")",
+                                "cascade"));
         return errors;
     }
 
@@ -158,11 +157,10 @@ final class UnappliedAttributes {
     private static boolean isSet(AnnotationMirror annotation, String member) {
         return annotation.getElementValues().entrySet().stream()
                 .filter(entry -> entry.getKey().getSimpleName().contentEquals(member))
-                .anyMatch(
-                        entry ->
-                                !entry.getValue()
-                                        .toString()
-                                        .equals(String.valueOf(entry.getKey().getDefaultValue())));
+                .anyMatch(entry ->
+                        !entry.getValue()
+                                .toString()
+                                .equals(String.valueOf(entry.getKey().getDefaultValue())));
     }
 
     private Optional<? extends AnnotationMirror> find(String name) {

@@ -81,16 +81,11 @@ final class WrapperReader {
         return converters
                 .of(element, site)
                 .map(converter -> once(element, site, () -> converted(type, converter, site)))
-                .or(
-                        () ->
-                                Optional.ofNullable(
-                                                BUILT_IN.get(element.getQualifiedName().toString()))
-                                        .map(
-                                                converter ->
-                                                        PLACEHOLDER.within(
-                                                                builtIn(
-                                                                        JavaNames.of(element),
-                                                                        converter))));
+                .or(() ->
+                        Optional.ofNullable(BUILT_IN.get(element.getQualifiedName().toString()))
+                                .map(converter ->
+                                        PLACEHOLDER.within(
+                                                builtIn(JavaNames.of(element), converter))));
     }
 
     private Type once(TypeElement element, Site site, Supplier<Type> read) {

@@ -72,14 +72,13 @@ final class PackageNames {
     Map<String, String> of(ProtoInterface contract) {
         var different = new TreeMap<>(contract.lock().names());
         contract.fingerprints()
-                .forEach(
-                        (name, fingerprint) -> {
-                            different.remove(name);
-                            var protoName = names.getOrDefault(fingerprint, name);
-                            if (!protoName.equals(name)) {
-                                different.put(name, protoName);
-                            }
-                        });
+                .forEach((name, fingerprint) -> {
+                    different.remove(name);
+                    var protoName = names.getOrDefault(fingerprint, name);
+                    if (!protoName.equals(name)) {
+                        different.put(name, protoName);
+                    }
+                });
         return different;
     }
 }

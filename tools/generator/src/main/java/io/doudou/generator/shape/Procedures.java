@@ -80,11 +80,9 @@ public final class Procedures {
                     !record.foreign().discriminators().isEmpty()
                             || record.foreign().differsByDirection()
                             || record.components().stream()
-                                    .anyMatch(
-                                            each ->
-                                                    each.hints().isFlattened()
-                                                            || isJsonOnly(
-                                                                    service, each.use(), seen));
+                                    .anyMatch(each ->
+                                            each.hints().isFlattened()
+                                                    || isJsonOnly(service, each.use(), seen));
             case Declaration.ChoiceType choice ->
                     choice.discriminator().isEmpty()
                             || !choice.unknown().isEmpty()

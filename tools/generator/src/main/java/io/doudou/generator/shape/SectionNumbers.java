@@ -128,31 +128,28 @@ public final class SectionNumbers {
     private Map<String, Line> lines(Block block) {
         var types = new HashMap<String, String>();
         Optional.ofNullable(messages.get(messageName(block)))
-                .ifPresent(
-                        message ->
-                                message.fields()
-                                        .forEach(each -> types.put(each.name(), each.wireType())));
+                .ifPresent(message ->
+                        message.fields().forEach(each -> types.put(each.name(), each.wireType())));
         var lines = new HashMap<String, Line>();
         block.members().stream()
                 .filter(each -> each.number() != Member.NO_NUMBER && !each.has(Attribute.FIXED))
                 .sorted(Comparator.comparing(each -> each.has(Attribute.REMOVED)))
-                .forEach(
-                        each -> {
-                            boolean isRemoved = each.has(Attribute.REMOVED);
-                            // A field that changed its type has left a number behind, but not its
-                            // name.
-                            var name =
-                                    isRemoved && lines.containsKey(each.name())
-                                            ? each.name() + "_was_" + each.number()
-                                            : each.name();
-                            lines.put(
+                .forEach(each -> {
+                    boolean isRemoved = each.has(Attribute.REMOVED);
+                    // A field that changed its type has left a number behind, but not its
+                    // name.
+                    var name =
+                            isRemoved && lines.containsKey(each.name())
+                                    ? each.name() + "_was_" + each.number()
+                                    : each.name();
+                    lines.put(
+                            name,
+                            new Line(
                                     name,
-                                    new Line(
-                                            name,
-                                            each.number(),
-                                            types.getOrDefault(name, NumberLock.CONSTANT),
-                                            isRemoved));
-                        });
+                                    each.number(),
+                                    types.getOrDefault(name, NumberLock.CONSTANT),
+                                    isRemoved));
+                });
         return lines;
     }
 }

@@ -95,11 +95,10 @@ public final class SectionReader {
 
     private static Stream<Described> childrenOf(Table owner, Contract released) {
         return owner.children().stream()
-                .flatMap(
-                        list ->
-                                Stream.concat(
-                                        Stream.of(read(owner, list, released)),
-                                        childrenOf(list.table(), released)));
+                .flatMap(list ->
+                        Stream.concat(
+                                Stream.of(read(owner, list, released)),
+                                childrenOf(list.table(), released)));
     }
 
     /** The section is named after the generated table, which exists as long as the list does. */
@@ -140,13 +139,12 @@ public final class SectionReader {
         members.add(unnamed(Member.Kind.RETURNS, method.result(), result));
         service.settings()
                 .errors()
-                .ifPresent(
-                        errors ->
-                                members.add(
-                                        unnamed(
-                                                Member.Kind.FAILS,
-                                                TypeUse.of(errors.type()),
-                                                new Attributes())));
+                .ifPresent(errors ->
+                        members.add(
+                                unnamed(
+                                        Member.Kind.FAILS,
+                                        TypeUse.of(errors.type()),
+                                        new Attributes())));
         var attributes =
                 new Attributes()
                         .add(Attribute.ROUTE, method.verb() + " " + method.path())
@@ -321,11 +319,10 @@ public final class SectionReader {
                         .flatMap(it -> it.blocks().stream())
                         .filter(it -> it.kind() == Block.Kind.ROW)
                         .flatMap(it -> it.members().stream())
-                        .anyMatch(
-                                it ->
-                                        it.name().equals(column.name())
-                                                && !it.has(Attribute.OPTIONAL)
-                                                && !it.has(Attribute.REMOVED));
+                        .anyMatch(it ->
+                                it.name().equals(column.name())
+                                        && !it.has(Attribute.OPTIONAL)
+                                        && !it.has(Attribute.REMOVED));
     }
 
     /** Another order of these constants would give the stored numbers another meaning. */
@@ -395,10 +392,8 @@ public final class SectionReader {
                         .flag(Attribute.CLOSED, record.closed() || service.options().strict());
         record.foreign()
                 .discriminators()
-                .forEach(
-                        each ->
-                                attributes.add(
-                                        Attribute.ENCODING, each.member() + ":" + each.values()));
+                .forEach(each ->
+                        attributes.add(Attribute.ENCODING, each.member() + ":" + each.values()));
         var fields = record.components().stream().map(each -> field(record, each)).toList();
         return new Block(Block.Kind.RECORD, record.name(), attributes.map(), fields);
     }

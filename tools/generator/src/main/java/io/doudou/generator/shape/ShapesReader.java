@@ -414,10 +414,9 @@ public final class ShapesReader {
         if (taken.add(name)) {
             var shape =
                     WellKnownShapes.named(name)
-                            .orElseThrow(
-                                    () ->
-                                            new IllegalArgumentException(
-                                                    name + " is not a well-known message"));
+                            .orElseThrow(() ->
+                                    new IllegalArgumentException(
+                                            name + " is not a well-known message"));
             boolean isTime = shape.form() == Form.TIMESTAMP || shape.form() == Form.DURATION;
             var fields =
                     isTime

@@ -63,14 +63,13 @@ final class ValueText {
                         .add(Attribute.ENCODING, hints.isFlattened() ? "flattened" : "");
         hints.mediaTypes().forEach(each -> attributes.add(Attribute.ENCODING, each));
         hints.xml()
-                .ifPresent(
-                        xml ->
-                                attributes
-                                        .add(
-                                                Attribute.ENCODING,
-                                                (xml.isAttribute() ? "xml-attribute:" : "xml:")
-                                                        + xml.name())
-                                        .add(Attribute.ENCODING, xml.elements()));
+                .ifPresent(xml ->
+                        attributes
+                                .add(
+                                        Attribute.ENCODING,
+                                        (xml.isAttribute() ? "xml-attribute:" : "xml:")
+                                                + xml.name())
+                                .add(Attribute.ENCODING, xml.elements()));
         hints.defaultValue().ifPresent(value -> attributes.map().put(Attribute.DEFAULT, value));
         limits(use).forEach(each -> attributes.add(Attribute.LIMITS, each));
         return attributes;

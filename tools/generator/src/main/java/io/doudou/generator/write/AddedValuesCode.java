@@ -16,11 +16,10 @@ record AddedValuesCode(Optional<Section> contract) {
 
     CodeBlock of(Method method) {
         return contract.stream()
-                .flatMap(
-                        section ->
-                                section.operations().stream()
-                                        .filter(each -> each.name().equals(method.name()))
-                                        .map(each -> of(section, each)))
+                .flatMap(section ->
+                        section.operations().stream()
+                                .filter(each -> each.name().equals(method.name()))
+                                .map(each -> of(section, each)))
                 .collect(CodeBlock.joining(""));
     }
 

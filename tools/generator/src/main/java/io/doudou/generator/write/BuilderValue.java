@@ -87,12 +87,11 @@ record BuilderValue(RecordComponentElement component) {
         return Stream.of(component, component.asType(), component.getAccessor())
                 .filter(Objects::nonNull)
                 .<AnnotationMirror>flatMap(each -> each.getAnnotationMirrors().stream())
-                .filter(
-                        each ->
-                                each.getAnnotationType()
-                                        .asElement()
-                                        .getSimpleName()
-                                        .contentEquals(simpleName))
+                .filter(each ->
+                        each.getAnnotationType()
+                                .asElement()
+                                .getSimpleName()
+                                .contentEquals(simpleName))
                 .findFirst();
     }
 }

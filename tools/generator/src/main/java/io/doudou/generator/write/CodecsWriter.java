@@ -286,9 +286,8 @@ final class CodecsWriter {
     private SortedMap<String, List<MethodSpec>> methods() {
         var all = new TreeMap<String, List<MethodSpec>>();
         for (var half : List.of(readCode.methods(), writeCode.methods())) {
-            half.forEach(
-                    (name, method) ->
-                            all.computeIfAbsent(name, _ -> new ArrayList<>()).add(method));
+            half.forEach((name, method) ->
+                    all.computeIfAbsent(name, _ -> new ArrayList<>()).add(method));
         }
         return all;
     }

@@ -70,13 +70,12 @@ final class ColumnChecks {
         }
         use.value()
                 .contained()
-                .ifPresent(
-                        each ->
-                                add(
-                                        code,
-                                        each,
-                                        depth + 1,
-                                        inner -> outer.apply(all(type, each, depth, inner))));
+                .ifPresent(each ->
+                        add(
+                                code,
+                                each,
+                                depth + 1,
+                                inner -> outer.apply(all(type, each, depth, inner))));
     }
 
     /** A message of the program's own is followed by the standard ones, which have the bounds. */

@@ -31,14 +31,13 @@ final class ErrorFormCode {
     static Optional<CodeBlock> form(Service service, CodecNames names) {
         return service.settings()
                 .errors()
-                .map(
-                        errors ->
-                                CodeBlock.of(
-                                        "$T.of($S, $L, $T::of)",
-                                        ModuleClasses.ERROR_FORM,
-                                        errors.mediaType(),
-                                        names.responseCodec(TypeUse.of(errors.type())),
-                                        JavaTypes.className(
-                                                service.declaration(errors.type()).javaName())));
+                .map(errors ->
+                        CodeBlock.of(
+                                "$T.of($S, $L, $T::of)",
+                                ModuleClasses.ERROR_FORM,
+                                errors.mediaType(),
+                                names.responseCodec(TypeUse.of(errors.type())),
+                                JavaTypes.className(
+                                        service.declaration(errors.type()).javaName())));
     }
 }

@@ -146,10 +146,9 @@ final class ForeignCode {
         }
         var names =
                 type.constants().stream()
-                        .filter(
-                                each ->
-                                        texts.contains(each.wireName())
-                                                || each.name().equals(type.unknown()))
+                        .filter(each ->
+                                texts.contains(each.wireName())
+                                        || each.name().equals(type.unknown()))
                         .map(Declaration.Constant::name)
                         .toList();
         return names.isEmpty() ? texts : names;

@@ -87,12 +87,11 @@ final class InputCode {
 
     private CodeBlock takingEitherJson(Method method) {
         return ProcedureCode.name(service, method)
-                .map(
-                        name ->
-                                CodeBlock.of(
-                                        ".takingEitherJson($T.shapes(), $L)",
-                                        types.generated("Shapes"),
-                                        name))
+                .map(name ->
+                        CodeBlock.of(
+                                ".takingEitherJson($T.shapes(), $L)",
+                                types.generated("Shapes"),
+                                name))
                 .orElse(CodeBlock.of(""));
     }
 
@@ -102,11 +101,10 @@ final class InputCode {
         if (service.options().strict()) {
             var leaves = method.leaves().filter(InputCode::isInQueryOrForm);
             var keys =
-                    leaves.flatMap(
-                            leaf ->
-                                    leaf.hints().isFlattened()
-                                            ? Stream.of(leaf.wireName() + "[")
-                                            : wireNames(leaf));
+                    leaves.flatMap(leaf ->
+                            leaf.hints().isFlattened()
+                                    ? Stream.of(leaf.wireName() + "[")
+                                    : wireNames(leaf));
             var unknown =
                     UnknownFieldsInQuery.request(service, method).map(_ -> UnknownFields.MEMBER);
             var names = JavaTypes.literals(Stream.concat(keys, unknown.stream()));
@@ -236,14 +234,13 @@ final class InputCode {
         return leaf.hints()
                 .defaultValue()
                 .map(text -> ExampleText.canonical(text, leaf.use()))
-                .map(
-                        text ->
-                                CodeBlock.of(
-                                        "!$T.deepEquals($L.parse($S), $L)",
-                                        Objects.class,
-                                        flat.scalar(leaf.use()),
-                                        text,
-                                        locals.get(leaf)))
+                .map(text ->
+                        CodeBlock.of(
+                                "!$T.deepEquals($L.parse($S), $L)",
+                                Objects.class,
+                                flat.scalar(leaf.use()),
+                                text,
+                                locals.get(leaf)))
                 .orElseGet(() -> isGiven(leaf));
     }
 

@@ -241,13 +241,12 @@ final class LimitCode {
         var type = JavaTypes.className(custom.annotation());
         var members =
                 custom.members().entrySet().stream()
-                        .map(
-                                each ->
-                                        CodeBlock.of(
-                                                "$T.entry($S, $L)",
-                                                Map.class,
-                                                each.getKey(),
-                                                each.getValue()))
+                        .map(each ->
+                                CodeBlock.of(
+                                        "$T.entry($S, $L)",
+                                        Map.class,
+                                        each.getKey(),
+                                        each.getValue()))
                         .collect(CodeBlock.joining(", "));
         var initializer =
                 CodeBlock.of(

@@ -50,11 +50,8 @@ final class SecuritySchema {
         }
         return login(method)
                 .map(login -> Json.object().put("security", requirements(login)))
-                .orElseGet(
-                        () ->
-                                method.accessRule().requiresLogin()
-                                        ? requiring(LOGIN)
-                                        : Json.object());
+                .orElseGet(() ->
+                        method.accessRule().requiresLogin() ? requiring(LOGIN) : Json.object());
     }
 
     private static boolean needsLogin(Method method) {

@@ -68,11 +68,10 @@ public final class TableDocument {
             member.put("generated", true);
         }
         column.sequence()
-                .ifPresent(
-                        it ->
-                                member.put("sequence", it.name())
-                                        .put("start", it.start())
-                                        .put("increment", it.increment()));
+                .ifPresent(it ->
+                        member.put("sequence", it.name())
+                                .put("start", it.start())
+                                .put("increment", it.increment()));
         if (column.is(Trait.TENANT)) {
             member.put("tenant", true);
         }

@@ -146,10 +146,8 @@ public final class ToolsWriter {
                         .put("description", description(method))
                         .put("inputSchema", ToolSchema.ofInput(input(method), components));
         output(method)
-                .ifPresent(
-                        schema ->
-                                definition.put(
-                                        "outputSchema", ToolSchema.ofOutput(schema, ofResults)));
+                .ifPresent(schema ->
+                        definition.put("outputSchema", ToolSchema.ofOutput(schema, ofResults)));
         return definition.put("annotations", hints(method));
     }
 

@@ -94,10 +94,9 @@ final class Arguments {
         var factory =
                 Arrays.stream(type.getMethods())
                         .filter(each -> Modifier.isStatic(each.getModifiers()))
-                        .filter(
-                                each ->
-                                        each.getReturnType().getDeclaringClass() == type
-                                                && each.getParameterCount() == 0)
+                        .filter(each ->
+                                each.getReturnType().getDeclaringClass() == type
+                                        && each.getParameterCount() == 0)
                         .findFirst();
         if (factory.isPresent()) {
             return built(json, type, factory.get().invoke(null), place);
@@ -106,10 +105,8 @@ final class Arguments {
         var constructor =
                 Arrays.stream(type.getConstructors())
                         .min(Comparator.comparingInt(Constructor::getParameterCount))
-                        .orElseThrow(
-                                () ->
-                                        new Inexpressible(
-                                                place, type + " has no public constructor"));
+                        .orElseThrow(() ->
+                                new Inexpressible(place, type + " has no public constructor"));
         var arguments = new ArrayList<@Nullable Object>();
         for (var parameter : constructor.getParameters()) {
             var component =
@@ -135,10 +132,9 @@ final class Arguments {
                 var at = place + "/" + annotations.member(component);
                 var setter =
                         Arrays.stream(builder.getClass().getDeclaredMethods())
-                                .filter(
-                                        each ->
-                                                each.getName().equals(component.getName())
-                                                        && each.getParameterCount() == 1)
+                                .filter(each ->
+                                        each.getName().equals(component.getName())
+                                                && each.getParameterCount() == 1)
                                 .findFirst()
                                 .orElseThrow(() -> new Inexpressible(at, "has no setter"));
                 setter.invoke(builder, of(part, setter.getAnnotatedParameterTypes()[0], at));
@@ -194,10 +190,8 @@ final class Arguments {
         try {
             var parser =
                     Arrays.stream(type.getMethods())
-                            .filter(
-                                    each ->
-                                            each.getName().equals("parse")
-                                                    && each.getParameterCount() == 1)
+                            .filter(each ->
+                                    each.getName().equals("parse") && each.getParameterCount() == 1)
                             .findFirst();
             return parser.isPresent()
                     ? parser.get().invoke(null, json.asString())

@@ -102,11 +102,10 @@ record ClientMethod(
     private static int sharedPrefix(String id, String name) {
         var letters =
                 Stream.of(id, name)
-                        .map(
-                                each ->
-                                        each.toLowerCase(Locale.ROOT)
-                                                .replaceAll("[^a-z0-9]", "")
-                                                .toCharArray())
+                        .map(each ->
+                                each.toLowerCase(Locale.ROOT)
+                                        .replaceAll("[^a-z0-9]", "")
+                                        .toCharArray())
                         .toList();
         int mismatch = Arrays.mismatch(letters.getFirst(), letters.getLast());
         return mismatch < 0 ? Integer.MAX_VALUE : mismatch;
@@ -136,34 +135,26 @@ record ClientMethod(
         var fields = new ArrayList<>(operation.parameters());
         operation
                 .bodies()
-                .forEach(
-                        (type, schema) ->
-                                fields.addAll(
-                                        type.contains("form")
-                                                ? document.fields(schema)
-                                                : List.of()));
+                .forEach((type, schema) ->
+                        fields.addAll(type.contains("form") ? document.fields(schema) : List.of()));
         return find(fields, "form", field)
-                .or(
-                        () ->
-                                find(fields, "query", name)
-                                        .filter(_ -> operation.verb().matches("get|delete|head")))
+                .or(() ->
+                        find(fields, "query", name)
+                                .filter(_ -> operation.verb().matches("get|delete|head")))
                 .filter(_ -> mediaType == null)
-                .orElseGet(
-                        () ->
-                                body(
-                                        mediaType == null || mediaType.isEmpty()
-                                                ? "application/json"
-                                                : mediaType,
-                                        operation));
+                .orElseGet(() ->
+                        body(
+                                mediaType == null || mediaType.isEmpty()
+                                        ? "application/json"
+                                        : mediaType,
+                                operation));
     }
 
     private static Parameter body(String mediaType, Operation operation) {
         var schema =
                 operation.bodies().entrySet().stream()
-                        .filter(
-                                each ->
-                                        each.getKey().startsWith(mediaType)
-                                                || each.getKey().contains("*"))
+                        .filter(each ->
+                                each.getKey().startsWith(mediaType) || each.getKey().contains("*"))
                         .map(Map.Entry::getValue)
                         .findFirst();
         return new Parameter(mediaType, "body", true, "", schema.orElse(Trees.JSON.missingNode()));

@@ -90,13 +90,11 @@ final class MethodCheck {
         }
         setup.server()
                 .request()
-                .ifPresent(
-                        request -> {
-                            RequestCheck.faults(
-                                            method.operation(), given, request, setup.requests())
-                                    .forEach(each -> faults.add("request: " + each));
-                            checkAccept(request.header("Accept"), response);
-                        });
+                .ifPresent(request -> {
+                    RequestCheck.faults(method.operation(), given, request, setup.requests())
+                            .forEach(each -> faults.add("request: " + each));
+                    checkAccept(request.header("Accept"), response);
+                });
     }
 
     private @Nullable Object[] arguments(double density, Map<Parameter, JsonNode> given)

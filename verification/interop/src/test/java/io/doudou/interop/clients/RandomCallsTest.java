@@ -105,11 +105,10 @@ class RandomCallsTest {
             var documents = files.filter(file -> file.toString().endsWith(".gz")).sorted().toList();
             assertThat(documents).as("*.gz in %s", DOCUMENTS).isNotEmpty();
             return documents.stream()
-                    .map(
-                            file ->
-                                    dynamicTest(
-                                            file.getFileName().toString(),
-                                            () -> check(file, operationsMax)));
+                    .map(file ->
+                            dynamicTest(
+                                    file.getFileName().toString(),
+                                    () -> check(file, operationsMax)));
         }
     }
 

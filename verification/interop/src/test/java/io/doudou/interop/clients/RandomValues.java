@@ -107,17 +107,16 @@ final class RandomValues {
         var required = parts.required();
         var properties = parts.properties();
         required.forEach(name -> properties.putIfAbsent(name, List.of()));
-        properties.forEach(
-                (name, schemas) -> {
-                    boolean isRequired = required.contains(name);
-                    if (schemas.stream().noneMatch(validator::excludes)
-                            && (isRequired || wantsMore(depth))) {
-                        var value = value(schemas, depth + 1);
-                        if (isRequired || fits(schemas, value)) {
-                            object.set(name, value);
-                        }
-                    }
-                });
+        properties.forEach((name, schemas) -> {
+            boolean isRequired = required.contains(name);
+            if (schemas.stream().noneMatch(validator::excludes)
+                    && (isRequired || wantsMore(depth))) {
+                var value = value(schemas, depth + 1);
+                if (isRequired || fits(schemas, value)) {
+                    object.set(name, value);
+                }
+            }
+        });
         var others = parts.get("additionalProperties");
         boolean isOpen = others.isMissingNode() ? properties.isEmpty() : others.asBoolean(true);
         if (isOpen && wantsMore(depth)) {
@@ -294,11 +293,10 @@ final class RandomValues {
             var properties = new LinkedHashMap<String, List<JsonNode>>();
             for (var each : all) {
                 each.path("properties")
-                        .forEachEntry(
-                                (name, schema) ->
-                                        properties
-                                                .computeIfAbsent(name, _ -> new ArrayList<>())
-                                                .add(schema));
+                        .forEachEntry((name, schema) ->
+                                properties
+                                        .computeIfAbsent(name, _ -> new ArrayList<>())
+                                        .add(schema));
             }
             return properties;
         }

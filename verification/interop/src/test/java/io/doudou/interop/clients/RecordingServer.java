@@ -60,10 +60,9 @@ final class RecordingServer implements AutoCloseable {
                 return pairs(body, "&", true);
             }
             var fields = new LinkedHashMap<String, List<String>>();
-            parts().forEach(
-                            part ->
-                                    fields.computeIfAbsent(part.name(), _ -> new ArrayList<>())
-                                            .add(part.content()));
+            parts().forEach(part ->
+                    fields.computeIfAbsent(part.name(), _ -> new ArrayList<>())
+                            .add(part.content()));
             return fields;
         }
 

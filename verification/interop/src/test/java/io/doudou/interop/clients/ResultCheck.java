@@ -74,10 +74,8 @@ final class ResultCheck {
                 }
             }
             case Map<?, ?> map ->
-                    map.forEach(
-                            (key, each) ->
-                                    complete(
-                                            each, response.path("" + key), written.path("" + key)));
+                    map.forEach((key, each) ->
+                            complete(each, response.path("" + key), written.path("" + key)));
             case Record record when written instanceof ObjectNode object -> {
                 if (annotations.of(record.getClass()).containsKey("IfUnknown")) {
                     faults.add(

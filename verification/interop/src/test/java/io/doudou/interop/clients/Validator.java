@@ -102,10 +102,8 @@ final class Validator {
             }
             if (object.path("required").isArray()) {
                 object.withArrayProperty("required")
-                        .removeIf(
-                                name ->
-                                        excludes(
-                                                object.path("properties").path(name.asString(""))));
+                        .removeIf(name ->
+                                excludes(object.path("properties").path(name.asString(""))));
             }
             if (object.path("$ref").isString()) {
                 object.put("$ref", base + object.get("$ref").asString());
