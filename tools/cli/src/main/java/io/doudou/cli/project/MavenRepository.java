@@ -35,7 +35,7 @@ record MavenRepository(Shell shell, Map<String, String> environment, Path home) 
         }
     }
 
-    /** Without a goal Maven needs no plugin, and fails after it has printed its configuration. */
+    /** With an unknown phase Maven prints its configuration, and fails before it runs a plugin. */
     private Optional<LocalRepository> ask() {
         var maven =
                 Program.in(
@@ -44,7 +44,8 @@ record MavenRepository(Shell shell, Map<String, String> environment, Path home) 
                                 "--offline",
                                 "--batch-mode",
                                 "--non-recursive",
-                                "-X")
+                                "-X",
+                                "no-such-phase")
                         .with("MAVEN_OPTS", environment.getOrDefault("MAVEN_OPTS", ""));
         try {
             return shell.run(maven).lines().stream()
