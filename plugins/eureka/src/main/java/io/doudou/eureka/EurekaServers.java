@@ -34,6 +34,7 @@ final class EurekaServers implements AutoCloseable {
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int REQUEST_TIMEOUT = 408;
+    private static final int URI_TOO_LONG = 414;
     private static final int TOO_MANY_REQUESTS = 429;
 
     /** The list of all applications, which every server has. */
@@ -164,7 +165,7 @@ final class EurekaServers implements AutoCloseable {
         var user = EurekaOptions.USER.key();
         var errorText = errorText(response);
         return switch (response.statusCode()) {
-            case BAD_REQUEST ->
+            case BAD_REQUEST, URI_TOO_LONG ->
                     errorText.isBlank()
                             ? "; names of services and ids of nodes may have no slash or backslash,"
                                     + " and 8 KiB as a URL"
