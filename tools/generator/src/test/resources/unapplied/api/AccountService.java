@@ -44,7 +44,8 @@ public interface AccountService extends Parent {
             @Schema(example = "7", maximum = "9") int age, // ? maximum of @Schema
             @Unique String login, // ? has no constructor without parameters
             @NotNull(groups = Parent.class) String group, // ? cannot have groups
-            @org.hibernate.validator.constraints.br.CPF String taxId, // ? @CPF is not known
+            @org.hibernate.validator.constraints.br.CPF String taxId, // ! @CPF is not known
+            @org.hibernate.validator.constraints.PartlyKnown String code, // ? @PartlyKnown is not known
             Agreeing agreeing,
             Card card,
             Kind kind)

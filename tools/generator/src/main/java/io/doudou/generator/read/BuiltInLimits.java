@@ -39,11 +39,16 @@ final class BuiltInLimits {
 
     /** The limits of a built-in constraint; empty if it is not supported. */
     static List<Limit> of(ConstraintUse use) {
+        if (use.simpleName().equals("Range")) {
+            return List.of(
+                    new Limit.AtLeast(number(use, "min"), true),
+                    new Limit.AtMost(number(use, "max"), true));
+        }
         var limits = new ArrayList<Limit>(known(use, use.simpleName()).stream().toList());
         if (Set.of("Email", "URL").contains(use.simpleName()) && !use.text("regexp").equals(".*")) {
             limits.add(matches(use));
         }
-        return limits;
+        return List.copyOf(limits);
     }
 
     private static Optional<Limit> known(ConstraintUse annotation, String name) {
@@ -90,7 +95,11 @@ final class BuiltInLimits {
     }
 
     private static BigDecimal number(ConstraintUse annotation) {
-        return new BigDecimal(annotation.value("value").toString());
+        return number(annotation, "value");
+    }
+
+    private static BigDecimal number(ConstraintUse annotation, String member) {
+        return new BigDecimal(annotation.value(member).toString());
     }
 
     private static BigDecimal positive(ConstraintUse annotation) {

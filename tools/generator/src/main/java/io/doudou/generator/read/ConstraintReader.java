@@ -42,7 +42,7 @@ final class ConstraintReader {
         if (isNotNull(use)) {
             return List.of();
         }
-        return BuiltInLimits.isBuiltIn(use) && !use.simpleName().equals("Range")
+        return BuiltInLimits.isBuiltIn(use)
                 ? readBuiltIn(use, type, site)
                 : readComposed(use, type, site);
     }
