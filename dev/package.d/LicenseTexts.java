@@ -95,7 +95,12 @@ final class LicenseTexts {
 
     /** The text of SPDX by its file name, if there is one. H2's POM writes "EPL 1.0". */
     private Map<String, String> standardText(String license) throws IOException {
-        var path = Pattern.quote("licenses/" + license.replace(' ', '-') + ".txt");
+        // SPDX has retired this name for a license and an exception.
+        var names =
+                license.equals("GPL-2.0-with-classpath-exception")
+                        ? "GPL-2\\.0-only|Classpath-exception-2\\.0"
+                        : Pattern.quote(license.replace(' ', '-'));
+        var path = "licenses/(" + names + ")\\.txt";
         return byName(read(build.contents("target/standard-texts.jar"), Pattern.compile(path)));
     }
 
