@@ -77,6 +77,8 @@ final class LanguageServer implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "-Duser.home=" + work,
                 "-Djdk.net.hosts.file=" + hosts,
+                // Its Maven 3.9 would go online to confirm each download that 3.10 has recorded.
+                "-Daether.enhancedLocalRepository.trackingFilename=_ide.repositories",
                 "-Declipse.application=org.eclipse.jdt.ls.core.id1",
                 "-Declipse.product=org.eclipse.jdt.ls.core.product",
                 "-Dosgi.bundles.defaultStartLevel=4",
