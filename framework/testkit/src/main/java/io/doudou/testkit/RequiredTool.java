@@ -93,7 +93,8 @@ public record RequiredTool(String program, String install) {
         var path = environment.getOrDefault("PATH", "").split(File.pathSeparator);
         var home = environment.getOrDefault("HOME", "");
         var own = OWN_TOOLS.stream().map(folder -> Path.of(home, folder).toString());
-        return Stream.concat(Stream.of(path), own)
+        // The PATH may have another version, or a shim of pyenv that does not start.
+        return Stream.concat(own, Stream.of(path))
                 .filter(folder -> !folder.isEmpty())
                 .map(folder -> Path.of(folder, program))
                 .filter(Files::isExecutable)

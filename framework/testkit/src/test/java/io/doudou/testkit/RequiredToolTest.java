@@ -47,6 +47,15 @@ class RequiredToolTest {
     }
 
     @Test
+    void theProgramOfTheToolsScriptComesBeforeOneOnThePath() throws IOException {
+        program(folder);
+        var own = program(Files.createDirectories(folder.resolve(".cache/doudou/bin")));
+
+        assertThat(require(Map.of("HOME", folder.toString(), "PATH", folder.toString())))
+                .isEqualTo(own);
+    }
+
+    @Test
     void aMissingProgramSkipsTheTestAndSaysHowToInstallIt() {
         assertThatExceptionOfType(TestAbortedException.class)
                 .isThrownBy(() -> require(Map.of()))
