@@ -22,7 +22,7 @@
     <!-- Also of the library of Pub/Sub. -->
     <grpc.version>1.85.1</grpc.version>
     <jmh.version>1.37</jmh.version>
-    <vertx.version>5.2.5</vertx.version>
+    <vertx.version>5.2.3</vertx.version>
   </properties>
 
   <dependencies>
