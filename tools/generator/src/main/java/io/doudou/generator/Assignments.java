@@ -7,6 +7,7 @@ import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.CompoundAssignmentTree;
 import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ReturnTree;
@@ -46,6 +47,12 @@ final class Assignments {
     /** By local variable. */
     private final Map<Element, List<TreePath>> contents = new HashMap<>();
 
+    /** By local variable or parameter. */
+    private final Map<Element, List<Change>> changes = new HashMap<>();
+
+    /** A value that a setter or an assignment gives to a field of an object. */
+    record Change(String field, TreePath value) {}
+
     Assignments(Trees trees, TreePath type) {
         this.trees = trees;
         new Index().scan(type, null);
@@ -62,6 +69,11 @@ final class Assignments {
     /** What the code puts into the collection or the text of a local variable. */
     List<TreePath> contentsOf(@Nullable Element variable) {
         return contents.getOrDefault(variable, List.of());
+    }
+
+    /** What the code puts into the fields of a variable's object. */
+    List<Change> changesOf(Element variable) {
+        return changes.getOrDefault(variable, List.of());
     }
 
     List<TreePath> resultsOf(LambdaExpressionTree lambda) {
@@ -103,6 +115,12 @@ final class Assignments {
         @Override
         public @Nullable Void visitAssignment(AssignmentTree assignment, @Nullable Void unused) {
             add(elementOf(assignment.getVariable()), assignment.getExpression());
+            if (assignment.getVariable() instanceof MemberSelectTree field) {
+                addChange(
+                        new TreePath(new TreePath(getCurrentPath(), field), field.getExpression()),
+                        field.getIdentifier().toString(),
+                        assignment.getExpression());
+            }
             return super.visitAssignment(assignment, null);
         }
 
@@ -134,8 +152,24 @@ final class Assignments {
                                 .matches()) {
                     addContent(getCurrentPath());
                 }
+                ObjectFields.setBy(method).ifPresent(it -> addSetter(call, it));
             }
             return super.visitMethodInvocation(call, null);
+        }
+
+        private void addSetter(MethodInvocationTree call, String field) {
+            if (call.getArguments().size() == 1) {
+                Paths.receiverOf(getCurrentPath())
+                        .ifPresent(it -> addChange(it, field, call.getArguments().getFirst()));
+            }
+        }
+
+        private void addChange(TreePath object, String field, Tree value) {
+            if (trees.getElement(object) instanceof VariableElement variable
+                    && !variable.getKind().isField()) {
+                changes.computeIfAbsent(variable, _ -> new ArrayList<>())
+                        .add(new Change(field, new TreePath(getCurrentPath(), value)));
+            }
         }
 
         private void addContent(TreePath call) {

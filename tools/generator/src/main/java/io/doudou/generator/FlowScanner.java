@@ -90,6 +90,12 @@ abstract class FlowScanner extends CallScanner {
         return false;
     }
 
+    /** The offset of some code in its file. */
+    final long startOf(TreePath code) {
+        return trees.getSourcePositions()
+                .getStartPosition(code.getCompilationUnit(), code.getLeaf());
+    }
+
     /** Whether the program may have written its body, and a call runs that directly. */
     final boolean isOfProgram(ExecutableElement method) {
         var owner = classOf(method).toString();

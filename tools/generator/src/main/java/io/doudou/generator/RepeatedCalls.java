@@ -3,9 +3,11 @@ package io.doudou.generator;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.ThrowTree;
 import com.sun.source.tree.TryTree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 
 import io.doudou.release.ReleaseNumber;
@@ -20,7 +22,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import javax.annotation.processing.ProcessingEnvironment;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.VariableElement;
 
 /**
  * Reports a call with {@code @Once} that a second attempt of its caller would get wrong. At run
@@ -49,7 +53,7 @@ final class RepeatedCalls extends FlowScanner {
 
     private static final int DEPTH_MAX = 5;
 
-    /** Stands for initializers, and for the code that runs only after a commit. */
+    /** Stands for static initializers, and for the code that runs only after a commit. */
     private static final Object NOT_REPEATED = new Object();
 
     /** Stands for the lambdas that receive events. */
@@ -86,7 +90,7 @@ final class RepeatedCalls extends FlowScanner {
             } else if (declarations.isRetried(method)) {
                 ofRetries.mark(method);
             }
-            program.addResult(method, values.read(assignments().valuesOf(method)));
+            addResult(method);
             for (var overridden : declarations.overriddenBy(method)) {
                 link(overridden, method);
                 program.addOverride(method, overridden);
@@ -97,6 +101,26 @@ final class RepeatedCalls extends FlowScanner {
             }
         }
         return super.visitMethod(declaration, null);
+    }
+
+    private void addResult(ExecutableElement method) {
+        if (method.getKind() == ElementKind.CONSTRUCTOR) {
+            program.addResult(method, values.readConstructor(getCurrentPath(), method));
+            linkRepeats(method, classOf(method));
+        } else {
+            program.addResult(method, values.read(assignments().valuesOf(method)));
+        }
+    }
+
+    @Override
+    public @Nullable Void visitNewClass(NewClassTree creation, @Nullable Void unused) {
+        var call = getCurrentPath();
+        if (trees.getElement(call) instanceof ExecutableElement constructor
+                && isOfProgram(constructor)) {
+            linkRepeats(ownerOf(call), constructor);
+            program.addCall(constructor, values.readCall(call));
+        }
+        return super.visitNewClass(creation, null);
     }
 
     @Override
@@ -164,15 +188,25 @@ final class RepeatedCalls extends FlowScanner {
     }
 
     private void link(Object caller, ExecutableElement callee) {
-        List.of(ofAttempts, ofRetries, ofJobs).forEach(it -> it.link(caller, callee));
+        linkRepeats(caller, callee);
         undone.link(caller, callee);
     }
 
-    /** The method whose attempts repeat some code. */
+    private void linkRepeats(Object caller, Object callee) {
+        List.of(ofAttempts, ofRetries, ofJobs).forEach(it -> it.link(caller, callee));
+    }
+
+    /** The method whose attempts repeat some code; for the initializer of a field, its class. */
     private Object ownerOf(TreePath code) {
         for (var path = code; path.getParentPath() != null; path = path.getParentPath()) {
             if (path.getLeaf() instanceof MethodTree) {
                 return Objects.requireNonNullElse(trees.getElement(path), NOT_REPEATED);
+            }
+            if (path.getLeaf() instanceof VariableTree
+                    && trees.getElement(path) instanceof VariableElement field
+                    && field.getKind().isField()
+                    && ObjectFields.isOfInstance(field)) {
+                return Objects.requireNonNullElse(field.getEnclosingElement(), NOT_REPEATED);
             }
             if (path.getLeaf() instanceof LambdaExpressionTree
                     || path.getLeaf() instanceof MemberReferenceTree) {

@@ -17,9 +17,10 @@ import javax.lang.model.element.ExecutableElement;
  *
  * @param part the components that are taken from the value: {@code order.buyer().id()} is the part
  *     {@code [buyer, id]} of {@code order}, so the total of an order does not change with its id
+ * @param replaced the components of that part which a setter has overwritten since
  * @param frames the calls whose results are being followed, the innermost first
  */
-record Trail(Search search, List<String> part, List<Frame> frames) {
+record Trail(Search search, List<String> part, Set<String> replaced, List<Frame> frames) {
 
     private static final int DEPTH_MAX = 5;
     private static final int STEPS_MAX = 10_000;
@@ -34,14 +35,15 @@ record Trail(Search search, List<String> part, List<Frame> frames) {
 
     /** Reports the sources of a value, also those that a later class shows. */
     static void search(Value value, Marks repeated, Consumer<String> found) {
-        new Trail(new Search(repeated, found, new HashSet<>()), List.of(), List.of()).follow(value);
+        new Trail(new Search(repeated, found, new HashSet<>()), List.of(), Set.of(), List.of())
+                .follow(value);
     }
 
     void follow(Value value) {
         if (part.size() <= DEPTH_MAX
                 && frames.size() <= DEPTH_MAX
                 && search.seen().size() < STEPS_MAX
-                && search.seen().add(List.of(value, part, frames))) {
+                && search.seen().add(List.of(value, part, replaced, frames))) {
             value.trace(this);
         }
     }
@@ -56,22 +58,35 @@ record Trail(Search search, List<String> part, List<Frame> frames) {
     }
 
     Trail ofWhole() {
-        return new Trail(search, List.of(), frames);
+        return new Trail(search, List.of(), Set.of(), frames);
     }
 
     Trail within(String component) {
-        return new Trail(search, prepend(component, part), frames);
+        return new Trail(search, prepend(component, part), replaced, frames);
     }
 
     /** Empty if the trail is after another component. */
     Optional<Trail> below(String component) {
-        return part.isEmpty() || part.getFirst().equals(component)
-                ? Optional.of(new Trail(search, rest(part), frames))
+        if (part.isEmpty()) {
+            return replaced.contains(component) ? Optional.empty() : Optional.of(ofWhole());
+        }
+        return part.getFirst().equals(component)
+                ? Optional.of(new Trail(search, rest(part), replaced, frames))
                 : Optional.empty();
     }
 
+    /** Empty if the trail is after one of these components, whose earlier values are gone. */
+    Optional<Trail> past(List<String> components) {
+        if (part.isEmpty()) {
+            var all = new HashSet<>(replaced);
+            all.addAll(components);
+            return Optional.of(new Trail(search, part, all, frames));
+        }
+        return components.contains(part.getFirst()) ? Optional.empty() : Optional.of(this);
+    }
+
     Trail into(ExecutableElement method, Call call) {
-        return new Trail(search, part, prepend(new Frame(method, call), frames));
+        return new Trail(search, part, replaced, prepend(new Frame(method, call), frames));
     }
 
     /** The call through which the trail has come into this method. */
@@ -84,7 +99,7 @@ record Trail(Search search, List<String> part, List<Frame> frames) {
     }
 
     Trail outOfCall() {
-        return new Trail(search, part, rest(frames));
+        return new Trail(search, part, replaced, rest(frames));
     }
 
     private static <T> List<T> prepend(T first, List<T> others) {

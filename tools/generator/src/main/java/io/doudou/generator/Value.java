@@ -29,6 +29,11 @@ interface Value {
         return trail -> trail.within(name).follow(this);
     }
 
+    /** This value without some components, which have been replaced. */
+    default Value without(List<String> components) {
+        return trail -> trail.past(components).ifPresent(it -> it.follow(this));
+    }
+
     /** A record that has this value as a component. */
     default Value asComponent(String name) {
         return trail -> trail.below(name).ifPresent(it -> it.follow(this));

@@ -99,6 +99,34 @@ class CallsOfAttemptsTest {
             }
             """;
 
+    private static final String OBJECTS =
+            """
+            class Things {
+                static class Entity { final String id = UUID.randomUUID().toString(); }
+                static class Sale extends Entity { long cents; Sale(long price) { cents = price; } }
+                static class Bean {
+                    String id = UUID.randomUUID().toString(); long cents; Instant paidAt;
+                    Bean() {}
+                    Bean(String code) { this.id = code; }
+                    String getId() { return id; }
+                    void setId(String it) { id = it; }
+                    long getCents() { return cents; }
+                    Bean setCents(long it) { cents = it; return this; }
+                    void setPaidAt(Instant it) { paidAt = it; }
+                    Bank.Charge toCharge() { return new Bank.Charge(id, cents); }
+                }
+                record Ticket(String code, long cents) {
+                    Ticket(long price) { this(UUID.randomUUID().toString(), price); }
+                }
+                record Stamp(Bean bean) { static String of(Bean it) { return String.valueOf(new Stamp(it)); } }
+                static class Payer { Bank bank; Payer(String order) { bank.charge(new Bank.Charge(order, 1)); } }
+            }
+            """;
+
+    private static final String RETURNING =
+            "var t = OrderRowTable.ORDER_ROW; var added ="
+                    + " database.jooq().insertInto(t).set(t.CENTS, cents).%s; ";
+
     private static final String KEYED = "BankClient.of(raw.withIdempotencyKey(%s)).charge(null);";
     private static final String SAVE = "var row = rows.save(new OrderRow(0, cents)); ";
     private static final String INSERT = "var row = orders.insert(new OrderRow(0, cents)); ";
@@ -174,6 +202,89 @@ class CallsOfAttemptsTest {
                         "database.afterCommit(() -> cashier.take());");
 
         assertThat(compile("0.8.0", "place", right)).isEmpty();
+    }
+
+    @Test
+    void aChangingValueIsFollowedThroughConstructorsAndSetters() {
+        var bean = "var b = new Things.Bean(\"o\"); ";
+
+        assertEachChanges(
+                charge("new Things.Sale(cents).id", "cents"),
+                charge("new Things.Bean().getId()", "cents"),
+                charge("new Things.Bean(newId()).getId()", "cents"),
+                charge("new Things.Ticket(cents).code()", "cents"),
+                charge("\"o\"", "new Things.Bean(\"o\").setCents(clock.millis()).getCents()"),
+                "bank.charge(new Things.Bean().setCents(1).toCharge());",
+                bean + "b.setId(newId()); " + charge("b.getId()", "1"),
+                bean + "b.id = newId(); bank.charge(b.toCharge());",
+                bean + "b.setPaidAt(Instant.now()); " + charge("Things.Stamp.of(b)", "1"),
+                "var b = new Things.Bean(); b.setCents(1); " + charge("Things.Stamp.of(b)", "1"),
+                "new Things.Payer(newId());");
+    }
+
+    @Test
+    void aFieldThatStaysTheSameOrIsReplacedIsRight() {
+        var bean = "var b = new Things.Bean(\"o\"); ";
+        var replaced = "var b = new Things.Bean(); b.setId(Inbox.currentId().toString()); ";
+        var right =
+                List.of(
+                        charge("\"o\"", "new Things.Sale(cents).cents"),
+                        charge("\"o\"", "new Things.Ticket(cents).cents()"),
+                        charge("new Things.Ticket(\"o\", cents).code()", "cents"),
+                        bean + "b.setPaidAt(Instant.now()); bank.charge(b.toCharge());",
+                        bean + charge("Things.Stamp.of(b)", "1") + "b.setPaidAt(Instant.now());",
+                        replaced + charge("b.getId()", "b.getCents()"),
+                        replaced + charge("Things.Stamp.of(b)", "1"),
+                        "new Things.Payer(\"o\");");
+
+        assertThat(compile("0.8.0", "place", right)).isEmpty();
+    }
+
+    @Test
+    void aGeneratedKeyIsFollowedThroughReturningAndARowThatIsReadAgain() {
+        assertEachChanges(
+                RETURNING.formatted("returningResult(t.ID).fetchSingle().value1()")
+                        + charge("\"o\" + added", "1"),
+                RETURNING.formatted("returning().fetchSingle()")
+                        + charge("\"o\" + added.get(t.ID)", "1"),
+                RETURNING.formatted("returning(t.ID).fetchSingleInto(Long.class)")
+                        + charge("\"o\"", "added"),
+                INSERT + charge("\"o\"", "orders.get(row.id()).orElseThrow().id()"),
+                INSERT + charge("\"o\"", "orders.update(row).orElseThrow().id()"),
+                "orders.insert(new OrderRow(0, cents)); "
+                        + charge("\"o\"", find("cents") + ".id()"));
+    }
+
+    @Test
+    void otherColumnsAndOlderRowsAreRight() {
+        var right =
+                List.of(
+                        RETURNING.formatted("returningResult(t.CENTS, t.ID).fetchSingle()")
+                                + charge("\"o\" + added.get(t.CENTS)", "added.value1()"),
+                        RETURNING.formatted("returning().fetchSingleInto(OrderRow.class)")
+                                + charge("\"o\"", "added.cents()"),
+                        INSERT + charge("\"o\"", "orders.get(row.id()).orElseThrow().cents()"),
+                        INSERT + charge("\"o\"", "orders.get(cents).orElseThrow().id()"),
+                        "orders.insert(new OrderRow(0, cents)); "
+                                + charge("\"o\"", find("17L") + ".id()"),
+                        "if (reserve()) { orders.insert(new OrderRow(0, cents)); return; } "
+                                + charge("\"o\"", find("cents") + ".id()"));
+
+        assertThat(compile("0.8.0", "place", right)).isEmpty();
+    }
+
+    private static String find(String cents) {
+        return "orders.find(OrderRowTable.ORDER_ROW.CENTS.eq(" + cents + ")).orElseThrow()";
+    }
+
+    private static void assertEachChanges(String... blocks) {
+        assertThat(compile("0.8.0", "place", List.of(blocks)))
+                .hasSize(blocks.length)
+                .allMatch(it -> it.matches("ERROR .* of \\w+.java:\\d+, which differs in each .*"));
+        assertThat(compile("0.7.0", "place", List.of(blocks)))
+                .hasSize(blocks.length)
+                .allMatch(it -> it.matches("WARNING .*0.8.0 on."));
+        assertThat(compile("0.8.0", "plain", List.of(blocks))).isEmpty();
     }
 
     @Test
@@ -298,6 +409,7 @@ class CallsOfAttemptsTest {
         files.putAll(Map.of("shop.Bank", BANK, "shop.Shop", SHOP, "shop.OrderRow", ROW));
         files.put("shop.Events", EVENTS);
         files.put("shop.Helpers", HELPERS);
+        files.put("shop.Things", OBJECTS);
         return files;
     }
 }
