@@ -116,6 +116,24 @@ tests:
         eval_time: 8m
         exp_samples:
           - {labels: '{alertname="DoudouEventsMissed"}', value: 1}
+  - name: a retry with other arguments, on an old node and on one that has just started
+    interval: 1m
+    input_series:
+      - {series: 'doudou_inbox_diverged_total{job="old",instance="1"}', values: '0 0 1x30'}
+      - {series: 'process_uptime_seconds{job="old",instance="1"}', values: '9000+60x32'}
+      - {series: 'doudou_inbox_diverged_total{job="new",instance="2"}', values: '1x32'}
+      - {series: 'process_uptime_seconds{job="new",instance="2"}', values: '20+60x32'}
+      - {series: 'doudou_inbox_diverged_total{job="well",instance="3"}', values: '0x32'}
+      - {series: 'process_uptime_seconds{job="well",instance="3"}', values: '20+60x32'}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="DoudouCallDoubled",job="old"}', value: 1}
+          - {labels: '{alertname="DoudouCallDoubled",job="new"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
   - name: a job that fails
     interval: 1m
     input_series:

@@ -160,6 +160,18 @@ groups:
         annotations:
           summary: "The queue {{ $labels.queue }} may have missed events of {{ $labels.topic }}."
           runbook: docs/operate/symptoms.md#doudoueventsmissed
+      # It follows a failure, so it often comes before the first scrape of a restarted node.
+      - alert: DoudouCallDoubled
+        expr: |
+          max by (namespace, job) (
+            increase(doudou_inbox_diverged_total[15m]) > 0
+              or doudou_inbox_diverged_total > 0 and on (job, instance) process_uptime_seconds < 15 * 60
+          )
+        labels:
+          severity: critical
+        annotations:
+          summary: "A retry at {{ $labels.job }} has called another service with other arguments, and both calls have taken effect."
+          runbook: docs/operate/symptoms.md#doudoucalldoubled
 
       # Prometheus renames the label job of a metric to exported_job.
       - alert: DoudouJobFails
