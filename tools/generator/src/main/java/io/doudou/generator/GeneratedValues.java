@@ -4,6 +4,7 @@ import static io.doudou.generator.CallScanner.has;
 
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ExpressionStatementTree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 
 import java.util.ArrayList;
@@ -63,7 +64,8 @@ final class GeneratedValues {
         } else if (READS_BY_KEY.matcher(name).matches()) {
             return first.map(key -> rowOf(call, values.apply(key)));
         } else if (name.equals(DAO + "find")) {
-            return first.flatMap(where -> insertFoundBy(call, where)).map(this::inserted);
+            return first.filter(it -> scanner.nameOf(it).equals("org.jooq.Field.eq"))
+                    .map(it -> found(call, it));
         } else if (RETURNS.matcher(name).matches()) {
             return Optional.of(returned(call));
         } else if (FETCHES.matcher(name).matches()) {
@@ -90,12 +92,16 @@ final class GeneratedValues {
         return ids.size() == 1 ? key.asComponent(ids.getFirst()) : Value.UNKNOWN;
     }
 
-    /** An earlier statement that has put the one compared value into the same table. */
-    private Optional<TreePath> insertFoundBy(TreePath find, TreePath where) {
-        if (!scanner.nameOf(where).equals("org.jooq.Field.eq")) {
-            return Optional.empty();
-        }
-        var compared = Paths.argumentsOf(where).getFirst().getLeaf().toString();
+    private Value found(TreePath find, TreePath equality) {
+        var compared = Paths.argumentsOf(equality).getFirst();
+        var column = Paths.receiverOf(equality).map(GeneratedValues::componentOf).orElse("");
+        return insertOf(compared.getLeaf().toString(), find)
+                .map(this::inserted)
+                .orElseGet(() -> values.apply(compared).asComponent(column));
+    }
+
+    /** An earlier statement that has put the compared expression into the same table. */
+    private Optional<TreePath> insertOf(String compared, TreePath find) {
         return callsBefore(find)
                 .filter(it -> INSERTS.matcher(scanner.nameOf(it)).matches())
                 .filter(it -> recordOf(it).equals(recordOf(find)))
@@ -106,14 +112,16 @@ final class GeneratedValues {
                 .findFirst();
     }
 
-    /** The expressions that have run as statements whenever some code runs. */
+    /** The expressions of the statements that have run whenever some code runs. */
     private static Stream<TreePath> callsBefore(TreePath code) {
         return Stream.iterate(code, it -> it.getParentPath() != null, TreePath::getParentPath)
                 .filter(it -> it.getParentPath().getLeaf() instanceof BlockTree)
                 .flatMap(own ->
                         Paths.childrenOf(own.getParentPath()).stream()
                                 .takeWhile(it -> !it.getLeaf().equals(own.getLeaf())))
-                .filter(it -> it.getLeaf() instanceof ExpressionStatementTree)
+                .filter(it ->
+                        it.getLeaf() instanceof ExpressionStatementTree
+                                || it.getLeaf() instanceof VariableTree)
                 .flatMap(it -> Paths.childrenOf(it).stream());
     }
 

@@ -2,6 +2,7 @@ package io.doudou.generator;
 
 import static io.doudou.generator.CallScanner.classOf;
 
+import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
@@ -14,8 +15,12 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
 /**
@@ -44,9 +49,15 @@ final class ObjectFields {
         this.owners = owners;
     }
 
-    /** The field that a method sets. */
+    /** The field that a setter, or a step of a builder, replaces. */
     static Optional<String> setBy(ExecutableElement method) {
-        return method.getParameters().size() == 1 ? fieldOf(method, SETTER) : Optional.empty();
+        if (method.getParameters().size() != 1 || !isOfInstance(method)) {
+            return Optional.empty();
+        }
+        var name = method.getSimpleName().toString();
+        return returnsItsClass(method) && namesIn(method.getReturnType()).contains(name)
+                ? Optional.of(name)
+                : fieldOf(method, SETTER);
     }
 
     /** The field that a method returns. */
@@ -58,6 +69,20 @@ final class ObjectFields {
         return Optional.of(method.getSimpleName().toString())
                 .filter(it -> kind.matcher(it).matches() && isOfInstance(method))
                 .map(it -> Character.toLowerCase(it.charAt(3)) + it.substring(4));
+    }
+
+    /** The fields that a class declares. */
+    static List<String> namesIn(TypeMirror type) {
+        return type instanceof DeclaredType declared
+                ? ElementFilter.fieldsIn(declared.asElement().getEnclosedElements()).stream()
+                        .map(it -> it.getSimpleName().toString())
+                        .toList()
+                : List.of();
+    }
+
+    static boolean returnsItsClass(ExecutableElement method) {
+        return method.getReturnType() instanceof DeclaredType result
+                && result.asElement().equals(classOf(method));
     }
 
     static boolean isOfInstance(Element member) {
@@ -102,6 +127,30 @@ final class ObjectFields {
                         .filter(it -> it.getLeaf() instanceof MethodInvocationTree)
                         .filter(it -> scanner.nameOf(it).endsWith(".<init>"))
                         .toList();
+    }
+
+    /**
+     * The parameter of {@code id != null ? id : newId()} in a constructor or a static method. Such
+     * a default is right for each caller that has an id.
+     */
+    Optional<TreePath> parameterWithDefault(TreePath code) {
+        boolean hasDefault =
+                code.getLeaf() instanceof ConditionalExpressionTree choice
+                        ? choice.getCondition().toString().endsWith("= null")
+                        : scanner.nameOf(code).startsWith("java.util.Objects.requireNonNullElse");
+        return hasDefault
+                ? Paths.childrenOf(code).stream()
+                        .skip(1)
+                        .filter(this::isParameterOfFactory)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    private boolean isParameterOfFactory(TreePath code) {
+        return scanner.trees.getElement(code) instanceof VariableElement variable
+                && variable.getKind() == ElementKind.PARAMETER
+                && variable.getEnclosingElement() instanceof ExecutableElement method
+                && (method.getKind() == ElementKind.CONSTRUCTOR || !isOfInstance(method));
     }
 
     /** The object of a variable, after the setters and assignments that stand before its use. */

@@ -1,6 +1,7 @@
 package io.doudou.generator;
 
 import static io.doudou.generator.CallScanner.classOf;
+import static io.doudou.generator.ObjectFields.returnsItsClass;
 
 import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.ConditionalExpressionTree;
@@ -33,8 +34,9 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
-import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.tools.JavaFileObject;
 
 /**
  * Turns the expressions of one class into values. Their sources are the calls that give another
@@ -118,7 +120,8 @@ final class ValueReader {
                 code.getLeaf(),
                 _ -> {
                     var content = new ArrayList<Value>(1);
-                    unread.add(() -> content.add(convert(code)));
+                    unread.add(() ->
+                            content.add(convert(fields.parameterWithDefault(code).orElse(code))));
                     return Value.anyOf(content);
                 });
     }
@@ -157,25 +160,31 @@ final class ValueReader {
             case NewClassTree _, MethodInvocationTree _
                     when element instanceof ExecutableElement constructor
                             && constructor.getKind() == ElementKind.CONSTRUCTOR ->
-                    Value.anyOf(
-                            List.of(
-                                    byName(code, constructor),
-                                    program.resultOf(constructor, callOf(code))));
+                    constructed(code, constructor);
             case MethodInvocationTree _ when element instanceof ExecutableElement method ->
                     ofCall(code, method);
             default -> Value.UNKNOWN;
         };
     }
 
+    /** The canonical constructor of a record has no code that sets its fields. */
+    private Value constructed(TreePath call, ExecutableElement constructor) {
+        return hasSource(constructor)
+                        && !scanner.environment
+                                .getElementUtils()
+                                .isCanonicalConstructor(constructor)
+                ? program.resultOf(constructor, callOf(call))
+                : byName(call, constructor);
+    }
+
     private Value ofVariable(TreePath use, VariableElement variable) {
         var name = variable.getSimpleName().toString();
-        var holder = variable.getEnclosingElement();
         if (variable.getKind().isField()) {
             return !ObjectFields.isOfInstance(variable)
                     ? Value.UNKNOWN
                     : name.equals("this") ? thisAt(use) : thisAt(use).component(name);
         }
-        if (holder instanceof ExecutableElement method
+        if (variable.getEnclosingElement() instanceof ExecutableElement method
                 && method.getParameters().contains(variable)) {
             return program.parameterOf(method, method.getParameters().indexOf(variable));
         }
@@ -266,26 +275,35 @@ final class ValueReader {
     }
 
     /**
-     * A record's factory, {@code with…} or {@code to…} is taken to keep the names of values,
-     * because its code may be in another module.
+     * A record's factory, {@code with…} or {@code to…} is taken to keep the names of values, if its
+     * code is in another module.
      */
     private Value converted(TreePath call, ExecutableElement method, Value receiver) {
         var name = method.getSimpleName().toString();
         if (classOf(method).getKind() != ElementKind.RECORD) {
             return Value.UNKNOWN;
-        }
-        if (method.getModifiers().contains(Modifier.STATIC)) {
-            return returnsItsClass(method) ? byName(call, method) : Value.UNKNOWN;
-        }
-        if (name.matches("(to|as)[A-Z].*")) {
+        } else if (name.equals("toString")) {
             return receiver;
+        } else if (hasSource(method)) {
+            return Value.UNKNOWN;
+        } else if (method.getModifiers().contains(Modifier.STATIC)) {
+            return returnsItsClass(method) ? byName(call, method) : Value.UNKNOWN;
+        } else if (name.matches("(to|as)[A-Z].*")) {
+            return copiedInto(method.getReturnType(), receiver);
         }
         return name.startsWith("with") ? byName(call, method) : Value.UNKNOWN;
     }
 
-    private static boolean returnsItsClass(ExecutableElement method) {
-        return method.getReturnType() instanceof DeclaredType result
-                && result.asElement().equals(classOf(method));
+    private static Value copiedInto(TypeMirror type, Value original) {
+        return Value.anyOf(
+                ObjectFields.namesIn(type).stream()
+                        .map(it -> original.component(it).asComponent(it))
+                        .toList());
+    }
+
+    private boolean hasSource(ExecutableElement method) {
+        var file = scanner.environment.getElementUtils().getFileObjectOf(method);
+        return file != null && file.getKind() == JavaFileObject.Kind.SOURCE;
     }
 
     /** A new value whose components are the arguments of a call. */

@@ -118,6 +118,14 @@ class CallsOfAttemptsTest {
                 record Ticket(String code, long cents) {
                     Ticket(long price) { this(UUID.randomUUID().toString(), price); }
                 }
+                record Timed(long cents, Instant at) { Bank.Charge toCharge() { return new Bank.Charge("o", cents); } }
+                static class Given { final String id; Given(String id) { this.id = id != null ? id : UUID.randomUUID().toString(); } }
+                record Else(Object id) { static Else of(Object id) { return new Else(Objects.requireNonNullElse(id, UUID.randomUUID())); } }
+                static class Slip {
+                    String order = UUID.randomUUID().toString();
+                    Slip order(String it) { order = it; return this; }
+                    Bank.Charge build() { return new Bank.Charge(order, 1); }
+                }
                 record Stamp(Bean bean) { static String of(Bean it) { return String.valueOf(new Stamp(it)); } }
                 static class Payer { Bank bank; Payer(String order) { bank.charge(new Bank.Charge(order, 1)); } }
             }
@@ -219,6 +227,10 @@ class CallsOfAttemptsTest {
                 bean + "b.id = newId(); bank.charge(b.toCharge());",
                 bean + "b.setPaidAt(Instant.now()); " + charge("Things.Stamp.of(b)", "1"),
                 "var b = new Things.Bean(); b.setCents(1); " + charge("Things.Stamp.of(b)", "1"),
+                charge("new Things.Given(newId()).id", "cents"),
+                "bank.charge(new Things.Slip().build());",
+                "var s = new Things.Slip().order(\"o\"); s.order(newId()); bank.charge(s.build());",
+                "bank.charge(new Things.Timed(clock.millis(), null).toCharge());",
                 "new Things.Payer(newId());");
     }
 
@@ -235,6 +247,9 @@ class CallsOfAttemptsTest {
                         bean + charge("Things.Stamp.of(b)", "1") + "b.setPaidAt(Instant.now());",
                         replaced + charge("b.getId()", "b.getCents()"),
                         replaced + charge("Things.Stamp.of(b)", "1"),
+                        charge("new Things.Given(\"o\").id + Things.Else.of(1).id()", "cents"),
+                        "bank.charge(new Things.Slip().order(\"o\").build());",
+                        "bank.charge(new Things.Timed(cents, Instant.now()).toCharge());",
                         "new Things.Payer(\"o\");");
 
         assertThat(compile("0.8.0", "place", right)).isEmpty();
@@ -250,6 +265,8 @@ class CallsOfAttemptsTest {
                 RETURNING.formatted("returning(t.ID).fetchSingleInto(Long.class)")
                         + charge("\"o\"", "added"),
                 INSERT + charge("\"o\"", "orders.get(row.id()).orElseThrow().id()"),
+                INSERT + charge("\"o\"", find("cents") + ".id()"),
+                INSERT + charge("\"o\"", find("row.id()").replace("CENTS", "ID") + ".id()"),
                 INSERT + charge("\"o\"", "orders.update(row).orElseThrow().id()"),
                 "orders.insert(new OrderRow(0, cents)); "
                         + charge("\"o\"", find("cents") + ".id()"));
@@ -270,6 +287,23 @@ class CallsOfAttemptsTest {
                         "if (reserve()) { orders.insert(new OrderRow(0, cents)); return; } "
                                 + charge("\"o\"", find("cents") + ".id()"));
 
+        assertThat(compile("0.8.0", "place", right)).isEmpty();
+    }
+
+    @Test
+    void theClassesOfAnotherModuleAreJudgedByTheirNames() {
+        var api = "io.doudou.data.own.OtherModule.";
+        var timed = "new " + api + "Order(%s, 1, Instant.now()).toPayment()";
+        var bean = "var b = new " + api + "Form(); b.setOrder(%s); b.setAt(Instant.now()); ";
+
+        assertEachChanges(
+                charge("\"\" + " + timed.formatted("\"o\"").replace("toPayment", "toString"), "1"),
+                charge("\"\" + " + timed.formatted("newId()"), "1"),
+                bean.formatted("newId()") + charge("b.getOrder()", "1"));
+        var right =
+                List.of(
+                        charge("\"\" + " + timed.formatted("\"o\""), "1"),
+                        bean.formatted("\"o\"") + charge("b.getOrder()", "1"));
         assertThat(compile("0.8.0", "place", right)).isEmpty();
     }
 
