@@ -130,8 +130,8 @@ final class ObjectFields {
     }
 
     /**
-     * The parameter of {@code id != null ? id : newId()} in a constructor or a static method. Such
-     * a default is right for each caller that has an id.
+     * The parameter of {@code id != null ? id : newId()} in a constructor. Such a default is right
+     * for each caller that has an id.
      */
     Optional<TreePath> parameterWithDefault(TreePath code) {
         boolean hasDefault =
@@ -141,16 +141,16 @@ final class ObjectFields {
         return hasDefault
                 ? Paths.childrenOf(code).stream()
                         .skip(1)
-                        .filter(this::isParameterOfFactory)
+                        .filter(this::isParameterOfConstructor)
                         .findFirst()
                 : Optional.empty();
     }
 
-    private boolean isParameterOfFactory(TreePath code) {
+    private boolean isParameterOfConstructor(TreePath code) {
         return scanner.trees.getElement(code) instanceof VariableElement variable
                 && variable.getKind() == ElementKind.PARAMETER
                 && variable.getEnclosingElement() instanceof ExecutableElement method
-                && (method.getKind() == ElementKind.CONSTRUCTOR || !isOfInstance(method));
+                && method.getKind() == ElementKind.CONSTRUCTOR;
     }
 
     /** The object of a variable, after the setters and assignments that stand before its use. */

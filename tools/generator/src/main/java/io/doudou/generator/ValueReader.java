@@ -34,6 +34,7 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.tools.JavaFileObject;
@@ -294,7 +295,12 @@ final class ValueReader {
         return name.startsWith("with") ? byName(call, method) : Value.UNKNOWN;
     }
 
+    /** Only a record shows which components it has taken. */
     private static Value copiedInto(TypeMirror type, Value original) {
+        if (!(type instanceof DeclaredType result
+                && result.asElement().getKind() == ElementKind.RECORD)) {
+            return original;
+        }
         return Value.anyOf(
                 ObjectFields.namesIn(type).stream()
                         .map(it -> original.component(it).asComponent(it))

@@ -120,7 +120,8 @@ class CallsOfAttemptsTest {
                 }
                 record Timed(long cents, Instant at) { Bank.Charge toCharge() { return new Bank.Charge("o", cents); } }
                 static class Given { final String id; Given(String id) { this.id = id != null ? id : UUID.randomUUID().toString(); } }
-                record Else(Object id) { static Else of(Object id) { return new Else(Objects.requireNonNullElse(id, UUID.randomUUID())); } }
+                static class Else { final Object id; Else(Object id) { this.id = Objects.requireNonNullElse(id, UUID.randomUUID()); } }
+                static String keyOrNew(String key) { return key != null ? key : UUID.randomUUID().toString(); }
                 static class Slip {
                     String order = UUID.randomUUID().toString();
                     Slip order(String it) { order = it; return this; }
@@ -231,6 +232,7 @@ class CallsOfAttemptsTest {
                 "bank.charge(new Things.Slip().build());",
                 "var s = new Things.Slip().order(\"o\"); s.order(newId()); bank.charge(s.build());",
                 "bank.charge(new Things.Timed(clock.millis(), null).toCharge());",
+                KEYED.formatted("Things.keyOrNew(null)"),
                 "new Things.Payer(newId());");
     }
 
@@ -247,7 +249,7 @@ class CallsOfAttemptsTest {
                         bean + charge("Things.Stamp.of(b)", "1") + "b.setPaidAt(Instant.now());",
                         replaced + charge("b.getId()", "b.getCents()"),
                         replaced + charge("Things.Stamp.of(b)", "1"),
-                        charge("new Things.Given(\"o\").id + Things.Else.of(1).id()", "cents"),
+                        charge("new Things.Given(\"o\").id + new Things.Else(1).id", "cents"),
                         "bank.charge(new Things.Slip().order(\"o\").build());",
                         "bank.charge(new Things.Timed(cents, Instant.now()).toCharge());",
                         "new Things.Payer(\"o\");");
@@ -299,6 +301,7 @@ class CallsOfAttemptsTest {
         assertEachChanges(
                 charge("\"\" + " + timed.formatted("\"o\"").replace("toPayment", "toString"), "1"),
                 charge("\"\" + " + timed.formatted("newId()"), "1"),
+                KEYED.formatted(timed.formatted("newId()").replace("toPayment", "asKey")),
                 bean.formatted("newId()") + charge("b.getOrder()", "1"));
         var right =
                 List.of(

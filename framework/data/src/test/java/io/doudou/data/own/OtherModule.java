@@ -11,6 +11,10 @@ public final class OtherModule {
 
     public record Order(String order, long cents, Instant at) {
 
+        public String asKey() {
+            return order;
+        }
+
         public Payment toPayment() {
             return new Payment(order, cents);
         }
