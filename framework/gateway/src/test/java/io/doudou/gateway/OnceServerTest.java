@@ -343,12 +343,13 @@ class OnceServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http", "grpc"})
-    void aFilterOfTheGatewayCannotTurnTheKeyOff(String protocol) {
+    void aFilterOfTheGatewayCannotTurnTheKeyOff(String protocol) throws Exception {
         var prefixes = Map.of("GDD_GATEWAY_PREFIXES", "/=" + server.address() + " all");
         var gateway = Gateway.on(CLUSTER.alone(prefixes));
         gateway.filter((request, next) ->
                 CallScope.current().with(KEY, key).call(() -> next.handle(request)));
-        var outside = CLUSTER.caller("payments", protocol, gateway.start()).client("payments");
+        CLUSTER.await(gateway.start(), "/health/ready", 200);
+        var outside = CLUSTER.caller("payments", protocol, gateway).client("payments");
 
         for (int i = 0; i < 2; i++) {
             PaymentsClient.of(outside.withIdempotencyKey(key)).postPayment(new Payment(account, 5));

@@ -93,6 +93,7 @@ class PublicPortTest {
                         "GDD_MANAGE_PORT",
                         port);
         var gateway = Gateway.on(cluster.alone(settings)).start();
+        cluster.await(gateway, "/health/ready", 200);
         var login = Base64.getEncoder().encodeToString("a:b".getBytes(StandardCharsets.UTF_8));
 
         for (var page : PAGES) {

@@ -1,5 +1,7 @@
 package io.doudou.cli.kube;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
@@ -79,6 +81,7 @@ class OpenBehindProxyTest {
         try (var node = Application.with(settings(template, password));
                 var proxy = new ServerProcess(program)) {
             (isGateway ? Gateway.on(node) : node.serve(Routes.of("shop", getClass()))).start();
+            eventually(() -> access(node.address() + "/health/ready").equals("open"));
             var address = start(proxy, program, URI.create(node.address()).getAuthority());
 
             for (var row : rows) {
