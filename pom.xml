@@ -117,7 +117,7 @@
     <google-pubsub.version>1.164.0</google-pubsub.version>
     <kafka.version>4.4.0</kafka.version>
     <jooq.version>3.21.10</jooq.version>
-    <jib.version>0.28.1</jib.version>
+    <jib.version>0.28.4</jib.version>
     <jnats.version>2.27.0</jnats.version>
     <jackson.version>2.23.1</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -129,7 +129,7 @@
     <postgresql-driver.version>42.7.15</postgresql-driver.version>
     <netty.version>4.2.22.Final</netty.version>
     <jakarta.validation.version>3.1.1</jakarta.validation.version>
-    <javapoet.version>0.23.0</javapoet.version>
+    <javapoet.version>0.24.0</javapoet.version>
     <logback.version>1.6.10</logback.version>
     <log4j.version>2.26.1</log4j.version>
     <slf4j.version>2.0.20</slf4j.version>
