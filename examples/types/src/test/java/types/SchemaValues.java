@@ -31,7 +31,7 @@ final class SchemaValues {
 
     private static final Map<String, String> OF_PATTERN =
             Map.of(
-                    "\\S", " a b ",
+                    "[^\\s\\x1C-\\x1F]|[\\x85\\xA0\u2007\u202F\uFEFF]", " a b ",
                     "^[A-Z]{1,3}-[0-9]{1,4}$", "AB-123",
                     "^[a-z]+(-[a-z]+)*$", "long-story",
                     "^[\\u0000-\\uD7FF\\uE000-\\uFFFF]$", "ß");

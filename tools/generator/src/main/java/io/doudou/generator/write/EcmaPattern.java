@@ -10,8 +10,12 @@ import java.util.regex.Pattern;
  */
 final class EcmaPattern {
 
-    /** White space as both dialects know it, for texts that must not be blank. */
-    static final String NOT_BLANK = "\\S";
+    /**
+     * A character that {@link String#isBlank} does not take for white space. ECMA's white space has
+     * no-break spaces and lacks four separators; Python's also has U+0085. The last three
+     * characters are not escaped, because Go and ECMA have no escape for them in common.
+     */
+    static final String NOT_BLANK = "[^\\s\\x1C-\\x1F]|[\\x85\\xA0\u2007\u202F\uFEFF]";
 
     private static final Pattern ESCAPE =
             Pattern.compile(

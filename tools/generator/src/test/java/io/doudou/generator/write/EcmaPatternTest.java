@@ -2,11 +2,29 @@ package io.doudou.generator.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
 class EcmaPatternTest {
+
+    @Test
+    void theDocumentAndTheServerAgreeOnWhatIsBlank() {
+        var spaceOfEcma = "\\t-\\r\\p{Zs}\\u2028\\u2029\\uFEFF";
+        var documented = Pattern.compile(EcmaPattern.NOT_BLANK.replace("\\s", spaceOfEcma));
+
+        var disputed =
+                IntStream.rangeClosed(0, Character.MAX_VALUE)
+                        .filter(it ->
+                                documented.matcher(Character.toString(it)).find()
+                                        == Character.toString(it).isBlank());
+
+        assertThat(disputed).isEmpty();
+    }
 
     @ParameterizedTest
     @CsvSource(

@@ -77,12 +77,15 @@ class SchemaLimitsTest {
     @Test
     void severalPatternsMustAllHold() {
         var letters = new Limit.Matches("[a-z]*", Set.of());
+        var notBlank = Json.object().put("pattern", EcmaPattern.NOT_BLANK).at("pattern").compact();
 
         assertThat(members(V3_0, Measure.TEXT, new Limit.NotBlank()))
-                .isEqualTo("{ \"minLength\": 1, \"pattern\": \"\\\\S\" }");
+                .isEqualTo("{ \"minLength\": 1, \"pattern\": " + notBlank + " }");
         assertThat(members(V3_0, Measure.TEXT, new Limit.NotBlank(), letters))
                 .isEqualTo(
-                        "{ \"minLength\": 1, \"allOf\": [ { \"pattern\": \"\\\\S\" },"
+                        "{ \"minLength\": 1, \"allOf\": [ { \"pattern\": "
+                                + notBlank
+                                + " },"
                                 + " { \"pattern\": \"^[a-z]*$\" } ] }");
     }
 
