@@ -107,7 +107,8 @@ final class ClaimedDeliveries {
         }
         places = capacity;
         mayGather = isDrained && recorded.size() + claimed.size() > 2;
-        if (capacity == 0) {
+        // The step has passed over events that went back while it ran, and those come first.
+        if (capacity == 0 || all.values().stream().anyMatch(Claimed::wasGivenBack)) {
             giveBack();
         }
         beginWaiting();
@@ -200,6 +201,10 @@ final class ClaimedDeliveries {
             this.delivery = delivery;
             this.hadPredecessor = hadPredecessor;
             this.member = new AtomicReference<>(FailureColumn.member(delivery.failure()));
+        }
+
+        boolean wasGivenBack() {
+            return ending != null && thread == null;
         }
     }
 }
