@@ -121,7 +121,7 @@
     <jnats.version>2.27.0</jnats.version>
     <jackson.version>2.23.1</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>11.0</nimbus-jose-jwt.version>
     <jspecify.version>1.0.1</jspecify.version>
     <mariadb-driver.version>4.0.0</mariadb-driver.version>
     <mysql-driver.version>26.10.0</mysql-driver.version>
