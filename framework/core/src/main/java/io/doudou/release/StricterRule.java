@@ -318,7 +318,11 @@ public enum StricterRule {
     SHIPPED_PROFILES(
             "0.8.0",
             "doudou run in a shell whose GDD_ENV names a deployed environment; shipping two"
-                    + " services that apply different migrations to one database");
+                    + " services that apply different migrations to one database"),
+    BLANK_PATTERN(
+            "0.8.0",
+            "no error, but another document: the pattern of @NotBlank allows no-break spaces, as"
+                    + " the server does");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

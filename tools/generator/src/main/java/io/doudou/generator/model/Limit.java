@@ -28,8 +28,12 @@ public sealed interface Limit {
      */
     record Length(int min, int max) implements Limit {}
 
-    /** A string with at least one non-whitespace character. */
-    record NotBlank() implements Limit {}
+    /**
+     * A string with at least one non-whitespace character.
+     *
+     * @param hasExactPattern whether documents mean Java's white space, and not their own
+     */
+    record NotBlank(boolean hasExactPattern) implements Limit {}
 
     /**
      * The whole text matches.

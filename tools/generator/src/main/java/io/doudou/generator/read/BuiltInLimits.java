@@ -3,6 +3,8 @@ package io.doudou.generator.read;
 import io.doudou.generator.model.Limit;
 import io.doudou.generator.model.ScalarKind;
 import io.doudou.generator.model.Type;
+import io.doudou.release.ReleaseNumber;
+import io.doudou.release.StricterRule;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -38,20 +40,21 @@ final class BuiltInLimits {
     }
 
     /** The limits of a built-in constraint; empty if it is not supported. */
-    static List<Limit> of(ConstraintUse use) {
+    static List<Limit> of(ConstraintUse use, ReleaseNumber defaults) {
         if (use.simpleName().equals("Range")) {
             return List.of(
                     new Limit.AtLeast(number(use, "min"), true),
                     new Limit.AtMost(number(use, "max"), true));
         }
-        var limits = new ArrayList<Limit>(known(use, use.simpleName()).stream().toList());
+        var limits = new ArrayList<Limit>(known(use, use.simpleName(), defaults).stream().toList());
         if (Set.of("Email", "URL").contains(use.simpleName()) && !use.text("regexp").equals(".*")) {
             limits.add(matches(use));
         }
         return List.copyOf(limits);
     }
 
-    private static Optional<Limit> known(ConstraintUse annotation, String name) {
+    private static Optional<Limit> known(
+            ConstraintUse annotation, String name, ReleaseNumber defaults) {
         var limit =
                 switch (name) {
                     case "Min" -> new Limit.AtLeast(number(annotation), true);
@@ -68,7 +71,8 @@ final class BuiltInLimits {
                             new Limit.Length(
                                     integer(annotation, "min"), integer(annotation, "max"));
                     case "NotEmpty" -> new Limit.Length(1, Integer.MAX_VALUE);
-                    case "NotBlank" -> new Limit.NotBlank();
+                    case "NotBlank" ->
+                            new Limit.NotBlank(StricterRule.BLANK_PATTERN.binds(defaults));
                     case "Pattern" -> matches(annotation);
                     case "Email" -> new Limit.Email();
                     case "Digits" ->

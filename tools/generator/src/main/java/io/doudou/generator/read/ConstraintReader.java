@@ -54,7 +54,7 @@ final class ConstraintReader {
     private List<Constraint> readBuiltIn(ConstraintUse use, Type type, Site site) {
         var name = "@" + use.simpleName();
         try {
-            var limits = BuiltInLimits.of(use);
+            var limits = BuiltInLimits.of(use, context.options().defaults());
             if (limits.isEmpty()) {
                 refuse(use, site, unknown(use));
                 return use.parts().stream()

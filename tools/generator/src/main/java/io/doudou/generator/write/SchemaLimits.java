@@ -88,10 +88,10 @@ final class SchemaLimits {
             case Limit.AtMost atMost -> isNumber() && tighten(atMost);
             case Limit.Digits digits -> isNumber() && tighten(digits);
             case Limit.Length length -> measure != Measure.NOTHING && tighten(length);
-            case Limit.NotBlank _ ->
+            case Limit.NotBlank(var isExact) ->
                     isText()
                             && tighten(new Limit.Length(1, Integer.MAX_VALUE))
-                            && patterns.add(EcmaPattern.NOT_BLANK);
+                            && patterns.add(isExact ? EcmaPattern.NOT_BLANK : "\\S");
             case Limit.Matches matches -> isText() && match(matches);
             case Limit.Email _ -> isText() && (email = true);
             case Limit.Exactly exactly -> {

@@ -79,14 +79,20 @@ class SchemaLimitsTest {
         var letters = new Limit.Matches("[a-z]*", Set.of());
         var notBlank = Json.object().put("pattern", EcmaPattern.NOT_BLANK).at("pattern").compact();
 
-        assertThat(members(V3_0, Measure.TEXT, new Limit.NotBlank()))
+        assertThat(members(V3_0, Measure.TEXT, new Limit.NotBlank(true)))
                 .isEqualTo("{ \"minLength\": 1, \"pattern\": " + notBlank + " }");
-        assertThat(members(V3_0, Measure.TEXT, new Limit.NotBlank(), letters))
+        assertThat(members(V3_0, Measure.TEXT, new Limit.NotBlank(true), letters))
                 .isEqualTo(
                         "{ \"minLength\": 1, \"allOf\": [ { \"pattern\": "
                                 + notBlank
                                 + " },"
                                 + " { \"pattern\": \"^[a-z]*$\" } ] }");
+    }
+
+    @Test
+    void earlierDefaultsKeepTheirPatternOfNotBlank() {
+        assertThat(members(V3_0, Measure.TEXT, new Limit.NotBlank(false)))
+                .isEqualTo("{ \"minLength\": 1, \"pattern\": \"\\\\S\" }");
     }
 
     @Test
