@@ -2,6 +2,8 @@ package io.doudou.data;
 
 import io.doudou.api.Internal;
 
+import java.sql.DriverManager;
+
 /** Lets the command line apply the migrations of a project, as its startup would. */
 @Internal
 public final class ProjectMigrations {
@@ -16,6 +18,8 @@ public final class ProjectMigrations {
      * @throws StatementRefused if a migration fails
      */
     public static void apply(DatabaseAddress address, ClassLoader libraries) {
+        // A JVM looks for drivers only once, so not while the context loader is the project's.
+        DriverManager.getDrivers();
         var thread = Thread.currentThread();
         var usual = thread.getContextClassLoader();
         thread.setContextClassLoader(libraries);

@@ -301,7 +301,12 @@ public final class DatabaseServer implements AutoCloseable {
                 if (ticker.nanos() - end > 0 || !started.isAlive()) {
                     end(started);
                     var log = Files.readString(folder.resolve("server.log"));
-                    throw new IllegalStateException(log, notYet);
+                    throw new IllegalStateException(
+                            "cannot connect to the new database server: "
+                                    + notYet.getMessage()
+                                    + "\n"
+                                    + log,
+                            notYet);
                 }
                 pause(ticker);
             }
