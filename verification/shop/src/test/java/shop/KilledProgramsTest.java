@@ -4,6 +4,8 @@ import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.JavaLauncher;
 
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -32,6 +35,7 @@ import java.util.stream.IntStream;
 class KilledProgramsTest {
 
     private static final int COUNT = 300;
+    private static final List<String> QUEUES = List.of("audit", "billing");
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     private final List<Process> programs = new ArrayList<>();
@@ -47,7 +51,31 @@ class KilledProgramsTest {
     }
 
     @Test
-    void everyNumberIsHandledByEachQueueOrIsItsDeadLetter() throws Exception {
+    void aKillRepeatsOnlyTheRunningDeliveriesOfSlowReceivers() throws Exception {
+        Files.createFile(folder.resolve("slow"));
+        killTwice();
+        Files.delete(folder.resolve("slow"));
+
+        assertEveryNumberIsHandledByEachQueueOrIsItsDeadLetter();
+        for (var queue : QUEUES) {
+            assertThat(duplicates(numbers(queue))).as(queue).isLessThanOrEqualTo(4);
+        }
+    }
+
+    /** Their ends are recorded together, but the next event of a key waits for that. */
+    @Test
+    void aKillRepeatsAtMostOneEventOfEachKeyForQuickReceivers() throws Exception {
+        killTwice();
+
+        assertEveryNumberIsHandledByEachQueueOrIsItsDeadLetter();
+        for (var queue : QUEUES) {
+            assertThat(byKey(queue))
+                    .as(queue)
+                    .allSatisfy(ofKey -> assertThat(duplicates(ofKey)).isLessThanOrEqualTo(2));
+        }
+    }
+
+    private void killTwice() throws Exception {
         // Both are killed while their receivers are running, and the publisher may still publish.
         Files.createFile(folder.resolve("hang-billing"));
         Files.createFile(folder.resolve("hang-audit"));
@@ -65,8 +93,10 @@ class KilledProgramsTest {
         start(seed, seed, "" + COUNT);
         await("stored-" + COUNT);
         killAll();
+    }
 
-        seed = FreePort.find();
+    private void assertEveryNumberIsHandledByEachQueueOrIsItsDeadLetter() throws IOException {
+        int seed = FreePort.find();
         start(seed, seed);
         start(0, seed, "" + COUNT);
         await("dead-" + COUNT);
@@ -78,17 +108,19 @@ class KilledProgramsTest {
         assertHandled("billing", all.stream().filter(each -> !bad.contains(each)).toList());
     }
 
-    /** A kill repeats only the deliveries that were running. */
     private void assertHandled(String queue, List<Integer> expected) throws IOException {
-        var handled = numbers(queue);
-        assertThat(handled).as(queue).hasSameElementsAs(expected);
-        assertThat(handled.size() - expected.size()).as("duplicates").isLessThanOrEqualTo(4);
-        for (int key = 0; key < NumbersProgram.KEYS; key++) {
-            int wanted = key;
-            assertThat(handled.stream().filter(each -> each % NumbersProgram.KEYS == wanted))
-                    .as(queue)
-                    .isSorted();
-        }
+        assertThat(numbers(queue)).as(queue).hasSameElementsAs(expected);
+        assertThat(byKey(queue)).as(queue).allSatisfy(ofKey -> assertThat(ofKey).isSorted());
+    }
+
+    private Collection<List<Integer>> byKey(String queue) throws IOException {
+        return numbers(queue).stream()
+                .collect(groupingBy(each -> each % NumbersProgram.KEYS))
+                .values();
+    }
+
+    private static long duplicates(List<Integer> numbers) {
+        return numbers.size() - numbers.stream().distinct().count();
     }
 
     private List<Integer> numbers(String file) throws IOException {

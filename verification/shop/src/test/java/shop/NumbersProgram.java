@@ -13,6 +13,7 @@ import io.doudou.broker.SubscriptionOptions;
 import io.doudou.data.Database;
 import io.doudou.data.outbox.Outbox;
 import io.doudou.fault.Malformed;
+import io.doudou.time.Ticker;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,9 @@ final class NumbersProgram {
     static final int KEYS = 10;
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    /** For a receiver that takes this long, the outbox claims no events ahead. */
+    private static final Duration SLOW = Duration.ofMillis(120);
 
     private NumbersProgram() {}
 
@@ -101,6 +105,9 @@ final class NumbersProgram {
             if (Files.exists(Path.of("hang-" + queue)) && number >= 40) {
                 Files.writeString(Path.of("hanging-" + queue), "");
                 new CountDownLatch(1).await();
+            }
+            if (Files.exists(Path.of("slow"))) {
+                Ticker.system().sleep(SLOW);
             }
             Files.writeString(Path.of(queue), number + "\n", CREATE, APPEND);
         };

@@ -171,6 +171,8 @@ final class KnotServer implements AutoCloseable {
     private SimpleResolver resolver(Duration timeout) {
         var resolver = new SimpleResolver(new InetSocketAddress("127.0.0.1", port));
         resolver.setTCP(true);
+        // Else it shares the registry's connection, where two messages can have the same random id.
+        resolver.setLocalAddress(new InetSocketAddress("127.0.0.1", 0));
         resolver.setTimeout(timeout);
         return resolver;
     }

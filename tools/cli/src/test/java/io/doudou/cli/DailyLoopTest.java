@@ -247,7 +247,8 @@ class DailyLoopTest {
 
         assertThat(project.run("ddl migration forgotten").status()).isZero();
         columns.add("forgotten");
-        files.add("V%s__forgotten.sql".formatted(files.size() + 2));
+        // The command skips the version of a removed file that was committed.
+        files.add(project.migrationCalled("forgotten"));
         awaitSchema();
         running.awaitResponse("notes", "/health/ready", "");
         var packed = project.run("svc pack --no-cache");
@@ -302,7 +303,9 @@ class DailyLoopTest {
     }
 
     private void add() throws IOException {
-        files.add("V%s__branch_%s.sql".formatted(files.size() + 2, names));
+        int last =
+                files.isEmpty() ? 1 : Integer.parseInt(files.getLast().replaceAll("^V|__.*", ""));
+        files.add("V%s__branch_%s.sql".formatted(last + 1, names));
         columns.add("");
         edit(files.size() - 1);
     }

@@ -14,6 +14,7 @@ import io.doudou.data.DatabaseAddress;
 import io.doudou.data.ProjectMigrations;
 import io.doudou.data.StatementRefused;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ import java.net.ServerSocket;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +69,12 @@ class ForgivingMigrationsTest {
     void close() throws IOException {
         servers.close();
         libraries.close();
+    }
+
+    /** None of the projects has this driver. */
+    @AfterAll
+    static void theJvmStillFindsItsOwnDrivers() throws SQLException {
+        assertThat(DriverManager.getDriver("jdbc:mysql://127.0.0.1/notes")).isNotNull();
     }
 
     @ParameterizedTest

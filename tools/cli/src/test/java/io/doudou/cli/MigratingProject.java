@@ -124,6 +124,15 @@ record MigratingProject(Path home, Map<String, String> environment, List<Path> j
         FileTree.write(resources().resolve("db/migration", migration), sql);
     }
 
+    /** The name of the file with this description. */
+    String migrationCalled(String description) throws IOException {
+        return FileTree.files(resources().resolve("db/migration")).stream()
+                .map(it -> it.getFileName().toString())
+                .filter(it -> it.endsWith("__" + description + ".sql"))
+                .findFirst()
+                .orElseThrow();
+    }
+
     void remove(String migration) throws IOException {
         Files.delete(resources().resolve("db/migration", migration));
     }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
 /** {@code doudou run} in a folder, in a process of its own and on free ports. */
@@ -84,7 +85,17 @@ final class RunningFolder implements AutoCloseable {
     /** Repeats a GET until it has status 200 and this text. */
     void awaitResponse(String name, String path, String text) throws InterruptedException {
         var wanted = Pattern.compile("(?s)200 .*" + Pattern.quote(text));
-        await(path + " with " + text, () -> wanted.matcher(get(name, path)).lookingAt());
+        var last = new AtomicReference<>("none");
+        try {
+            await(
+                    path + " with " + text,
+                    () -> {
+                        last.set(get(name, path));
+                        return wanted.matcher(last.get()).lookingAt();
+                    });
+        } catch (AssertionError never) {
+            throw new AssertionError("the last response: " + last.get(), never);
+        }
     }
 
     /** Repeats the call of a tool until its result has this text. */
