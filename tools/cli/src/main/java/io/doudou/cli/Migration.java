@@ -1,6 +1,7 @@
 package io.doudou.cli;
 
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.Maven;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Terminal;
@@ -70,7 +71,9 @@ final class Migration implements Callable<Integer> {
         var words = words();
         var terms = options.plannerTerms();
         try (options) {
-            for (var project : projects()) {
+            var projects = projects();
+            new Maven(context.shell()).resolveTogether(projects, terminal);
+            for (var project : projects) {
                 migrate(project, words, terms);
             }
         }

@@ -74,6 +74,22 @@ public final class Maven {
         }
     }
 
+    /**
+     * Makes the libraries of some services of one project known, with one run of Maven for all. Its
+     * other services may have errors.
+     */
+    public void resolveTogether(List<Project> services, Terminal terminal) {
+        var unknown = services.stream().filter(it -> !librariesAreKnown(it)).toList();
+        if (unknown.size() < 2) {
+            return;
+        }
+        // First, because the quiet run would hide the errors of protoc.
+        unknown.forEach(it -> new ProtoSources(it).update(shell, terminal));
+        var modules = unknown.stream().flatMap(it -> it.modules().stream()).distinct().toList();
+        var first = unknown.getFirst();
+        libraries(new Project(first.root(), modules, first.home()), terminal);
+    }
+
     /** Whether {@link #libraries} returns without running Maven. */
     public static boolean librariesAreKnown(Project project) {
         return project.modules().stream()
