@@ -131,10 +131,11 @@ lanes_of_ci() {
     test_lane "dev/test ${turn:+$turn }thorough" without_optional_programs dev/test --built ${turn:+"$turn"} thorough
     await_lanes
 
-    # The tests of real servers wait much of their time, and begin further JVMs only while processors are idle.
+    # Beside no test: each program of those checks has a session of its own, to which Linux gives as much processor time as to a whole lane.
     beside other_checks
-    test_lane "dev/test ${turn:+$turn }systems" dev/test --built ${turn:+"$turn"} systems
+    step 'dev/test zip' dev/test zip
     await_lanes
+    test_lane "dev/test ${turn:+$turn }systems" dev/test --built ${turn:+"$turn"} systems
 }
 
 other_checks() {

@@ -67,7 +67,9 @@ record LaneRun(
         var jobs = withoutPassed(times.arrange(selected, places));
         var report = new Report(out, jobs.size());
         leftOut.forEach(name -> report.remark("NOT RUN in this turn: " + name));
-        scheduler.run(jobs, (job, status) -> ended(job, status, report));
+        Scheduler.Listener listener = (job, status) -> ended(job, status, report);
+        scheduler.run(jobs.stream().filter(it -> !times.runsAlone(it)).toList(), listener);
+        Scheduler.ONE_AT_A_TIME.run(jobs.stream().filter(times::runsAlone).toList(), listener);
         Files.write(root.resolve("target/times-" + lanes.getFirst() + ".tsv"), report.times());
         return report.finish();
     }
@@ -101,7 +103,7 @@ record LaneRun(
             return new Scheduler(cores, 2 * JOBS_PER_CORE_MAX * cores);
         }
         return lanes.contains(Lane.TIMING)
-                ? new Scheduler(1, 1)
+                ? Scheduler.ONE_AT_A_TIME
                 : new Scheduler(cores, JOBS_PER_CORE_MAX * cores);
     }
 

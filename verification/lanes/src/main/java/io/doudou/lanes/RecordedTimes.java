@@ -20,6 +20,8 @@ final class RecordedTimes {
     /** A further JVM starts its servers and warms up again, so it must have this much to do. */
     private static final double SECONDS_OF_PART_MIN = 100;
 
+    private static final double PROCESSOR_SECONDS_ALONE_MIN = 300;
+
     private static final int KEY_FIELDS = 3;
 
     private record Seconds(double elapsed, double processor) {}
@@ -41,6 +43,16 @@ final class RecordedTimes {
 
     double processorSeconds(Job job, String testClass) {
         return seconds.getOrDefault(key(job, testClass), UNLISTED).processor();
+    }
+
+    /**
+     * Whether a class of the long lane fills the machine for minutes. Its short pauses would let
+     * further jobs begin, and all would then starve.
+     */
+    boolean runsAlone(Job job) {
+        return job.lane() == Lane.LONG
+                && job.classes().stream()
+                        .anyMatch(it -> processorSeconds(job, it) >= PROCESSOR_SECONDS_ALONE_MIN);
     }
 
     /** A line of such a file: lane, module, class, elapsed seconds, processor seconds and tests. */

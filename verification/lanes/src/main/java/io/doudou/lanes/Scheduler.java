@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
  */
 record Scheduler(int least, int most) {
 
+    static final Scheduler ONE_AT_A_TIME = new Scheduler(1, 1);
+
     /** Long enough for the last job to show what it needs. */
     private static final Duration LOOK = Duration.ofSeconds(3);
 

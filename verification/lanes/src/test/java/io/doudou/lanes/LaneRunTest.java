@@ -191,6 +191,26 @@ class LaneRunTest {
     }
 
     @Test
+    @Tag("thorough")
+    void aLongClassThatFillsTheMachineRunsAlone() throws Exception {
+        write("dev/test.d/times.tsv", "long\ta\tATest\t400\t300\t1\nlong\ta\tBTest\t1\t900\t1\n");
+        for (var name : List.of("ATest", "BTest", "WaitingTest")) {
+            testClass(
+                    "a",
+                    name,
+                    """
+                    @Test @Tag("long") void t() {
+                        var unfinished = new java.io.File("target").listFiles(it -> it.getName().endsWith(".tsv") && it.length() == 0);
+                        Assertions.assertEquals(1, unfinished.length, "JVMs without a result");
+                    }
+                    """);
+        }
+
+        assertThat(passes(Lane.LONG, "a")).as(output()).isTrue();
+        assertThat(output()).contains("3 passed, 0 failed");
+    }
+
+    @Test
     void twelveTurnsRunEachExpensiveClassOnceAndAllOthersAlways() throws Exception {
         var expensive = List.of("A", "B", "C", "D", "E", "F", "G");
         var always = List.of("Cheap", "New", "RedisContractTest");

@@ -164,6 +164,15 @@ class CutReleaseTest {
     }
 
     @Test
+    void theChecksOfEarlierReleasesEndBeforeTheTestsOfRealServersBegin() throws Exception {
+        folder.write("shared/released/check.sh", "#!/bin/sh\nsleep 1; echo checked >>../ran\n");
+
+        assertThat(run(".ci/run").code()).isZero();
+
+        assertThat(ran()).containsSubsequence("checked", "site ", "test --built --turn systems");
+    }
+
+    @Test
     void changesThatAreNotCommittedPassNoLane() throws Exception {
         folder.write("tree/New.java", "");
         assertThat(run(".ci/run").code()).isZero();

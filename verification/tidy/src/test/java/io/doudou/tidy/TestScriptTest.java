@@ -130,6 +130,19 @@ class TestScriptTest {
     }
 
     @Test
+    void theZipIsBuiltOnceAndWithoutTests() throws Exception {
+        write(root.resolve("dev/version"), "#!/bin/sh\necho 1.0\n");
+        write(root.resolve("dev/package"), "#!/bin/sh\necho $1 >>target/doudou-1.0.zip\n");
+        assertThat(run("chmod", "+x", "dev/version", "dev/package").status()).isZero();
+
+        assertThat(test("zip").output()).contains("'zip' passed").doesNotContain("Testing");
+        assertThat(test("zip").status()).isZero();
+
+        assertThat(root.resolve("target/doudou-1.0.zip")).hasContent("--untested");
+        assertThat(folder.resolve("arguments")).doesNotExist();
+    }
+
+    @Test
     void aNameSelectsItsModuleAndThoseInside() throws Exception {
         var lane = test("redis", "./examples/");
 
