@@ -8,6 +8,7 @@ import io.nats.client.impl.NatsJetStreamMetaData;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -28,6 +29,9 @@ final class ConsumerPosition {
 
     /** The most deleted sequences of a stream that the servers are asked to list. */
     private static final int DELETED_MAX = 10_000;
+
+    /** After a restart, a server tells when it stored a consumer, not when it created it. */
+    private static final Duration CREATION_DRIFT_MAX = Duration.ofSeconds(1);
 
     private final Incidents incidents;
     private final String topic;
@@ -66,6 +70,14 @@ final class ConsumerPosition {
         return streamCreated != null && !streamCreated.equals(stream.getCreateTime());
     }
 
+    private boolean isReplaced(ConsumerInfo consumer) {
+        return consumerCreated != null
+                && Duration.between(consumerCreated, consumer.getCreationTime())
+                                .abs()
+                                .compareTo(CREATION_DRIFT_MAX)
+                        > 0;
+    }
+
     /**
      * Takes the state of the servers.
      *
@@ -77,7 +89,7 @@ final class ConsumerPosition {
         if (stream.filter(this::isReplaced).isPresent()) {
             gap(OptionalLong.empty(), "its stream was lost, and created again");
             passed = 0;
-        } else if (isKnown() && (isAdded || !consumer.getCreationTime().equals(consumerCreated))) {
+        } else if (isKnown() && (isAdded || isReplaced(consumer))) {
             checkContinued(stream, consumer);
         } else if (!isAdded) {
             stream.ifPresent(known -> checkRemoved(known, consumer));

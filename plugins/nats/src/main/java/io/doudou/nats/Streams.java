@@ -12,10 +12,9 @@ import io.nats.client.api.StorageType;
 import io.nats.client.api.StreamConfiguration;
 import io.nats.client.api.StreamInfo;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
-import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,14 +33,6 @@ final class Streams {
 
     /** The name prefix of the streams that are created here. */
     private static final String NAME_PREFIX = "doudou-";
-
-    /**
-     * How long publishing pauses after a server came back without its data, so that subscribers can
-     * recreate their consumers. Without them the stream would drop the messages.
-     */
-    private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
-
-    private static final Logger LOG = System.getLogger(Streams.class.getName());
 
     private final ServerConnection link;
     private final JetStreamApi api;
@@ -65,18 +56,14 @@ final class Streams {
      * The cached state of a stream.
      *
      * @param name empty when the login may not look it up
-     * @param created distinguishes it from a recreated stream with the same name
+     * @param consumers empty when the login may not ask
      * @param generation the connection on which it was seen; it may be gone after a reconnect
-     * @param settledNanos when its consumers are assumed to exist
      */
     private record CachedStream(
-            Optional<String> name,
-            Optional<ZonedDateTime> created,
-            int generation,
-            long settledNanos) {
+            Optional<String> name, Optional<StreamConsumers> consumers, int generation) {
 
         CachedStream invalidated() {
-            return new CachedStream(name, created, -1, settledNanos);
+            return new CachedStream(name, consumers, -1);
         }
     }
 
@@ -169,7 +156,16 @@ final class Streams {
     boolean isSettled(String topic) {
         var isPending =
                 !pending.isEmpty() && pending.stream().anyMatch(each -> each.topic().equals(topic));
-        return !isPending && ticker.nanos() - known(topic).settledNanos() >= 0;
+        return !isPending && !awaitsConsumers(topic);
+    }
+
+    private boolean awaitsConsumers(String topic) {
+        var awaited = known(topic).consumers().filter(StreamConsumers::areAwaited);
+        if (awaited.isEmpty() || !awaited.get().needsCount(ticker.nanos())) {
+            return awaited.isPresent();
+        }
+        forget(topic);
+        return known(topic).consumers().filter(StreamConsumers::areAwaited).isPresent();
     }
 
     private CachedStream known(String topic) {
@@ -179,27 +175,19 @@ final class Streams {
             return before;
         }
         var name = find(topic);
-        var created = name.flatMap(this::info).map(StreamInfo::getCreateTime);
-        var isLost =
-                before != null
-                        && before.created().isPresent()
-                        && created.isPresent()
-                        && !before.created().equals(created);
-        if (isLost) {
-            LOG.log(
-                    Level.WARNING,
-                    "NATS has lost the stream of {0} with all its messages; it was recreated",
-                    topic);
-        }
-        long settled = before == null ? ticker.nanos() : before.settledNanos();
-        var seen =
-                new CachedStream(
-                        name,
-                        created,
-                        generation,
-                        isLost ? ticker.nanos() + SETTLE_TIME.toNanos() : settled);
+        var consumers = name.flatMap(this::info).map(stream -> consumers(topic, stream, before));
+        var seen = new CachedStream(name, consumers, generation);
         known.put(topic, seen);
         return seen;
+    }
+
+    private StreamConsumers consumers(
+            String topic, StreamInfo stream, @Nullable CachedStream before) {
+        long now = ticker.nanos();
+        return Optional.ofNullable(before)
+                .flatMap(CachedStream::consumers)
+                .map(earlier -> earlier.next(topic, stream, now))
+                .orElseGet(() -> StreamConsumers.of(stream, now));
     }
 
     /** Blocks publishing to a topic from this process until this consumer exists or has ended. */
