@@ -11,6 +11,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes a {@link ClassResult} as soon as a class has ended, so that a JVM that dies loses no
@@ -76,8 +79,19 @@ final class ResultWriter implements TestExecutionListener {
     private void failed(TestIdentifier test, Throwable cause) {
         output.println("FAILED " + test.getUniqueId());
         cause.printStackTrace(output);
-        var line = test.getLegacyReportingName() + ": " + cause;
+        var line = test.getLegacyReportingName() + ": " + cause + whereItWaited(test, cause);
         tally(test).failures.add(line.substring(0, Math.min(line.length(), MESSAGE_MAX)));
+    }
+
+    /** The message of a timeout does not say which step hung, and CI keeps no log. */
+    private static String whereItWaited(TestIdentifier test, Throwable failure) {
+        if (!(failure instanceof TimeoutException) || failure.getCause() == null) {
+            return "";
+        }
+        return Stream.of(failure.getCause().getStackTrace())
+                .filter(frame -> frame.getClassName().startsWith(owner(test)))
+                .map(frame -> ", at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .collect(Collectors.joining());
     }
 
     private void endIfOutermost(TestIdentifier test) {

@@ -99,6 +99,19 @@ class LaneRunTest {
     }
 
     @Test
+    void aTimeoutNamesTheLineThatWaited() throws Exception {
+        module(
+                "hangs",
+                """
+                @Test @Timeout(value = 2, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+                void hangs() throws Exception { new java.util.concurrent.CountDownLatch(1).await(); }
+                """);
+
+        assertThat(passes(Lane.DEFAULT, "hangs")).isFalse();
+        assertThat(output()).containsPattern("timed out after 2 seconds, at SomeTest.java:\\d");
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     @Tag("thorough")
     void aSkippedTestFailsTheLane() throws Exception {
