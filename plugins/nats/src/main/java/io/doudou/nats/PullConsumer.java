@@ -296,6 +296,8 @@ final class PullConsumer {
         }
         long stored = info.filter(this::maySkip).isPresent() ? api.count(streamName, subject) : 0;
         var added = api.addConsumer(streamName, wanted.build());
+        // So that the publishers of this process count the new consumer.
+        streams.forget(topic);
         warnOfSkipped(name, delayedSince.isPresent() ? stored - added.getNumPending() : stored);
         delayedSince.ifPresent(
                 since -> streams.info(streamName).ifPresent(now -> position.beganLate(now, since)));

@@ -2,7 +2,6 @@ package io.doudou.nats;
 
 import static io.doudou.nats.NatsServer.broker;
 import static io.doudou.testkit.Eventually.eventually;
-import static io.doudou.testkit.Messaging.isPublished;
 import static io.doudou.testkit.Messaging.receivedSet;
 import static io.doudou.testkit.WorkerStatuses.isFailing;
 
@@ -12,6 +11,7 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.Incidents;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.testkit.LogLines;
+import io.doudou.testkit.Messaging;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AfterEach;
@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +35,8 @@ import java.util.stream.Stream;
 @Tag("system")
 @Timeout(120)
 class NatsRestartTest {
+
+    private static final ScopedValue<Boolean> PUBLISHING = ScopedValue.newInstance();
 
     private final SkippedPauses ticker = new SkippedPauses();
 
@@ -59,10 +63,10 @@ class NatsRestartTest {
 
         @Override
         public void sleep(Duration duration) throws InterruptedException {
-            if (Thread.currentThread().getName().startsWith("doudou-")) {
-                Ticker.system().sleep(duration);
-            } else {
+            if (PUBLISHING.isBound()) {
                 passed.addAndGet(duration.toNanos());
+            } else {
+                Ticker.system().sleep(duration);
             }
         }
     }
@@ -71,11 +75,14 @@ class NatsRestartTest {
     void receiveAMessageAndKillTheServer() throws Exception {
         server = NatsServer.start();
         link = new CuttableLink(server);
-        subscriber = broker(link.settings());
+        var linked = link.settings().get(NatsOptions.SERVERS);
+        subscriber = broker(server.settings().with(NatsOptions.SERVERS, linked));
         publisher = NatsBroker.open(server.settings(), ticker, new Random(1));
         received = receivedSet(subscriber, "orders", SubscriptionOptions.queue("billing"));
-        assertThat(isPublished(publisher, "orders", "before")).isTrue();
-        assertThat(isPublished(publisher, "unread", "before")).isTrue();
+        assertThat(isPublished("orders", "before")).isTrue();
+        assertThat(isPublished("unread", "before")).isTrue();
+        publisher.subscribe("own", _ -> {}, SubscriptionOptions.queue("billing")).close();
+        assertThat(isPublished("own", "before")).isTrue();
         eventually(() -> received.contains("before"));
         link.refusing();
         server.kill();
@@ -94,25 +101,26 @@ class NatsRestartTest {
         server.wipe();
         server.begin();
 
-        assertThat(isPublished(publisher, "orders", "early")).isFalse();
+        assertThat(isPublished("orders", "early")).isFalse();
         link.admit();
         eventually(() -> !gaps().isEmpty());
-        assertThat(isPublished(publisher, "orders", "after")).isTrue();
+        assertThat(isPublished("orders", "after")).isTrue();
 
         eventually(() -> received.contains("after"));
         assertThat(waited()).isLessThan(Duration.ofSeconds(6));
     }
 
-    @Test
-    void itGivesUpAConsumerThatDoesNotReturnAndSaysSo() {
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "own"})
+    void itGivesUpAConsumerThatDoesNotReturnAndSaysSo(String topic) {
         server.wipe();
         server.begin();
 
         try (var log = new LogLines(Streams.class)) {
-            eventually(() -> isPublished(publisher, "orders", "after"));
-            assertThat(isPublished(publisher, "orders", "later")).isTrue();
+            eventually(() -> isPublished(topic, "after"));
+            assertThat(isPublished(topic, "later")).isTrue();
 
-            assertThat(log.with("1 of the 1 consumers of orders are not back")).hasSize(1);
+            assertThat(log.with("1 of the 1 consumers of " + topic + " are not back")).hasSize(1);
         }
         assertThat(waited()).isBetween(Duration.ofSeconds(15), Duration.ofSeconds(16));
     }
@@ -122,7 +130,7 @@ class NatsRestartTest {
         server.wipe();
         server.begin();
 
-        assertThat(isPublished(publisher, "unread", "after")).isTrue();
+        assertThat(isPublished("unread", "after")).isTrue();
 
         assertThat(waited()).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(3));
     }
@@ -131,12 +139,17 @@ class NatsRestartTest {
     void aRestartWithAllDataIsNoGapAndCausesNoWait() {
         server.begin();
 
-        assertThat(isPublished(publisher, "orders", "after")).isTrue();
+        assertThat(isPublished("orders", "after")).isTrue();
         link.admit();
 
         eventually(() -> received.contains("after"));
         assertThat(gaps()).isEmpty();
         assertThat(waited()).isZero();
+    }
+
+    private boolean isPublished(String topic, String text) {
+        return ScopedValue.where(PUBLISHING, true)
+                .call(() -> Messaging.isPublished(publisher, topic, text));
     }
 
     private List<Incidents.Gaps> gaps() {
