@@ -31,6 +31,7 @@ import javax.lang.model.element.TypeElement;
 class SizeTest {
 
     private static final int OPERATIONS = 1000;
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     @TempDir private Path output;
 
@@ -60,28 +61,48 @@ class SizeTest {
         var released = Contract.compiled(first);
         // Equal contracts would not be compared.
         Files.writeString(source, source(OPERATIONS + 1));
+        long whole = Long.MAX_VALUE;
+        for (int round = 0; round < 3; round++) {
+            whole = Math.min(whole, millisToCompile(source));
+        }
+        // Whole compilations differ by more than a tenth by chance. Only the processor reads a
+        // contract.
         long without = Long.MAX_VALUE;
         long with = Long.MAX_VALUE;
-        for (int round = 0; round < 3; round++) {
-            without = Math.min(without, millisToCompile(source, Contract.EMPTY));
-            with = Math.min(with, millisToCompile(source, released));
+        for (int round = 0; round < 8; round++) {
+            without = Math.min(without, millisToProcess(source, Contract.EMPTY));
+            with = Math.min(with, millisToProcess(source, released));
         }
 
         System.out.printf(
-                "%d operations: %d ms without a contract, %d ms with one%n",
-                OPERATIONS, without, with);
-        assertThat(with).isLessThanOrEqualTo(without + without / 10);
+                "%d operations: %d ms, to which a contract adds %d ms%n",
+                OPERATIONS, whole, with - without);
+        assertThat(with - without).isLessThanOrEqualTo(whole / 10);
     }
 
-    /** The CPU time of the compiler's thread. */
-    private long millisToCompile(Path source, Contract released) throws IOException {
+    /** The CPU time of the compiler's thread, without a contract. */
+    private long millisToCompile(Path source) throws IOException {
         var target = Files.createTempDirectory(output, "classes");
-        Files.writeString(target.resolve(Contract.FILE), released.text());
-        var threads = ManagementFactory.getThreadMXBean();
-        long before = threads.getCurrentThreadCpuTime();
+        long before = THREADS.getCurrentThreadCpuTime();
         assertThat(Compilation.of(Compilation.Compiler.JAVAC, List.of(source), target).problems())
                 .isEmpty();
-        return TimeUnit.NANOSECONDS.toMillis(threads.getCurrentThreadCpuTime() - before);
+        return TimeUnit.NANOSECONDS.toMillis(THREADS.getCurrentThreadCpuTime() - before);
+    }
+
+    /** The CPU time of the processor alone. */
+    private long millisToProcess(Path source, Contract released) throws IOException {
+        var target = Files.createTempDirectory(output, "classes");
+        Files.writeString(target.resolve(Contract.FILE), released.text());
+        var counted = new CountingProcessor();
+        var compilation =
+                Compilation.of(
+                        Compilation.Compiler.JAVAC,
+                        List.of(source),
+                        target,
+                        List.of("-proc:only"),
+                        counted);
+        assertThat(compilation.problems()).isEmpty();
+        return TimeUnit.NANOSECONDS.toMillis(counted.nanos);
     }
 
     /** The bytes that the processor allocates, which unlike time do not depend on the machine. */
@@ -99,12 +120,12 @@ class SizeTest {
         return counted.bytes;
     }
 
-    /** Counts the allocations of the processor, without those of the compiler. */
+    /** Counts the allocations and the CPU time of the processor, without those of the compiler. */
     private static final class CountingProcessor extends AbstractProcessor {
 
         private final DoudouProcessor processor = new DoudouProcessor();
-        private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         private long bytes;
+        private long nanos;
 
         @Override
         public void init(ProcessingEnvironment environment) {
@@ -124,9 +145,11 @@ class SizeTest {
 
         @Override
         public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
-            long before = threads.getCurrentThreadAllocatedBytes();
+            long began = THREADS.getCurrentThreadCpuTime();
+            long before = THREADS.getCurrentThreadAllocatedBytes();
             boolean claimed = processor.process(annotations, round);
-            bytes += threads.getCurrentThreadAllocatedBytes() - before;
+            bytes += THREADS.getCurrentThreadAllocatedBytes() - before;
+            nanos += THREADS.getCurrentThreadCpuTime() - began;
             return claimed;
         }
     }
