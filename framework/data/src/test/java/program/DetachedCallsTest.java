@@ -28,6 +28,7 @@ import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,6 +40,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A task without a context cannot write through a service of its own application either. */
+@Isolated("counts the lines of a logger that all tests share")
 class DetachedCallsTest {
 
     private static final String REFUSAL = "in a service that such a task calls";

@@ -25,6 +25,7 @@ import io.doudou.work.Cancellation;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,6 +43,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Work that would escape a transaction. Outside Doudou's packages, whose own tasks may write. */
+@Isolated("counts the lines of a logger that all tests share")
 class DetachedTasksTest {
 
     private static final String REFUSAL = "has not got the context of the code that started it";

@@ -32,6 +32,7 @@ import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -40,6 +41,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A task without a context would give a call a new key in each attempt of its starter. */
+@Isolated("counts the lines of a logger that all tests share")
 class RepeatedCallsTest {
 
     private static final String PROBLEM = "would repeat the call";

@@ -18,6 +18,7 @@ import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -29,6 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Work for all tenants makes no call that would be served for only one. */
+@Isolated("counts the lines of a logger that all tests share")
 class AllTenantsCallsTest {
 
     private static final Tenant ACME = Tenant.of("acme");

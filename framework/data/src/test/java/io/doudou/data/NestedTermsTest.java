@@ -6,11 +6,13 @@ import io.doudou.data.Transaction.Isolation;
 import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.time.Duration;
 import java.util.List;
 
 /** A setting of a nested transaction holds, or causes a warning. */
+@Isolated("counts the lines of a logger that all tests share")
 class NestedTermsTest {
 
     @Test

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.postgresql.PGConnection;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -51,6 +52,7 @@ import java.util.stream.Stream;
 
 /** On PostgreSQL, plain SQL sees one tenant too: as the table's owner, and behind PgBouncer. */
 @Tag("system")
+@Isolated("counts the lines of a logger that all tests share")
 class RowSecurityTest {
     private static final String TEXTS = "select text from note where id > ? order by id";
 

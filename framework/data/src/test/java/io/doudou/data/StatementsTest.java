@@ -11,6 +11,7 @@ import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,6 +24,7 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
 /** Statement logging, tracing and transaction timeouts. */
+@Isolated("counts the lines of a logger that all tests share")
 class StatementsTest {
 
     private static final Logger LOG = Logger.getLogger(StatementLog.class.getName());

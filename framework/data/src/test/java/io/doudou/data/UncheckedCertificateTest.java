@@ -6,12 +6,14 @@ import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
 /** A server on the network whose certificate is not checked gets a warning. Nothing connects. */
+@Isolated("counts the lines of a logger that all tests share")
 class UncheckedCertificateTest {
 
     private static final Settings BY_HOST =

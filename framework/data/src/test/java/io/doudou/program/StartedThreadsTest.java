@@ -20,6 +20,7 @@ import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -29,6 +30,7 @@ import java.util.concurrent.Executors;
 /**
  * Threads that a transaction starts. Outside the library's packages, whose own threads may write.
  */
+@Isolated("counts the lines of a logger that all tests share")
 class StartedThreadsTest {
 
     private static final String INSERT = "insert into posting values (1, 0)";

@@ -26,6 +26,7 @@ import io.doudou.testkit.LogLines;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The inbox with wrong settings, careless handlers, and databases that do not let it work. */
+@Isolated("counts the lines of a logger that all tests share")
 class InboxTroubleTest {
 
     @TempDir private Path folder;

@@ -7,9 +7,11 @@ import io.doudou.data.Dialect;
 import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
+@Isolated("counts the lines of a logger that all tests share")
 class KeptWritesTest {
 
     @Test

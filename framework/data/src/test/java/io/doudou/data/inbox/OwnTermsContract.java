@@ -26,6 +26,7 @@ import io.doudou.testkit.LogLines;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.Parameter;
 
 import java.time.Duration;
@@ -39,6 +40,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 
 /** A method that is right by itself stays right in the inbox's transaction, or is refused. */
+@Isolated("counts the lines of a logger that all tests share")
 abstract class OwnTermsContract {
 
     private static final long SEED = Long.getLong("seed", System.nanoTime());

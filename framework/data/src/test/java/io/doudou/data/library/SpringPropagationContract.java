@@ -19,6 +19,7 @@ import io.doudou.testkit.LogLines;
 import org.hibernate.jpa.HibernatePersistenceConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
@@ -41,6 +42,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** DAOs follow Spring's propagation, with its transaction managers for JDBC and for JPA. */
+@Isolated("counts the lines of a logger that all tests share")
 abstract class SpringPropagationContract extends Clinic {
 
     private PlatformTransactionManager manager;

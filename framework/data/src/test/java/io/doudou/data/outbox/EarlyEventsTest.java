@@ -18,12 +18,14 @@ import io.doudou.time.Ticker;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** An event does not leave a transaction that may yet be rolled back. */
+@Isolated("counts the lines of a logger that all tests share")
 class EarlyEventsTest {
 
     private final String url = Databases.create(Dialect.H2);

@@ -12,12 +12,14 @@ import io.doudou.testkit.Messaging;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.time.Duration;
 import java.util.Collection;
 import java.util.logging.Level;
 
 /** A queue that has missed events which others got is named in the log. */
+@Isolated("counts the lines of a logger that all tests share")
 class LateQueuesTest {
 
     @AutoClose private final LogLines log = new LogLines(Outbox.class);

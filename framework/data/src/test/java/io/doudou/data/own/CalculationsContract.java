@@ -24,6 +24,7 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.Parameter;
 
 import java.math.BigDecimal;
@@ -38,6 +39,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A statement on a wrapped or converted column gives the result of a plain one, or is refused. */
+@Isolated("counts the lines of a logger that all tests share")
 abstract class CalculationsContract {
 
     private static final long SEED = Long.getLong("seed", System.nanoTime());

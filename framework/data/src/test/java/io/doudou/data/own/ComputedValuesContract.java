@@ -29,6 +29,7 @@ import org.jooq.impl.SQLDataType;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.Parameter;
 
 import java.math.BigDecimal;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /** The values that the database computes keep the constraints of their columns. */
+@Isolated("counts the lines of a logger that all tests share")
 abstract class ComputedValuesContract {
 
     private static final Condition FIRST = OFFER.ID.eq(1L);

@@ -31,6 +31,7 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,6 +51,7 @@ import java.util.concurrent.TimeUnit;
  * writes.
  */
 @Tag("thorough")
+@Isolated("counts the lines of a logger that all tests share")
 class TenantUpgradeTest {
 
     private static final Tenant ACME = Tenant.of("acme");

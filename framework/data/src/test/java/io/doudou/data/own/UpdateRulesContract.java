@@ -32,6 +32,7 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.Parameter;
 
 import java.math.BigDecimal;
@@ -46,6 +47,7 @@ import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
 
 /** The rules of a table hold in the statements of jOOQ. */
+@Isolated("counts the lines of a logger that all tests share")
 abstract class UpdateRulesContract {
 
     private static final Condition FIRST = STOCK.ID.eq(1L);

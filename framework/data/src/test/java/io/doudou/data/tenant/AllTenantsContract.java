@@ -35,6 +35,7 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.Parameter;
 
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Work that concerns several tenants keeps their rows apart. */
+@Isolated("counts the lines of a logger that all tests share")
 abstract class AllTenantsContract {
 
     private static final Tenant ACME = Tenant.of("acme");

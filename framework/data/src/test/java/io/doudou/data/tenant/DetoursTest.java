@@ -19,6 +19,7 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Without row security, no SQL reaches the rows of another tenant by a detour. */
+@Isolated("counts the lines of a logger that all tests share")
 class DetoursTest {
     private static final Tenant ACME = Tenant.of("acme");
 

@@ -19,6 +19,7 @@ import io.doudou.testkit.LogLines;
 
 import org.jooq.Result;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.Parameter;
 
 import java.util.HashSet;
@@ -30,6 +31,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A tenant gets what it would get from a database that has only its rows, or a refusal. */
+@Isolated("counts the lines of a logger that all tests share")
 abstract class IsolationContract {
 
     private static final long SEED = Long.getLong("seed", 20270102);

@@ -19,10 +19,12 @@ import org.jooq.Select;
 import org.jooq.SelectWhereStep;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.util.List;
 
 /** A page across tenants must not continue after a key that each tenant has for itself. */
+@Isolated("counts the lines of a logger that all tests share")
 class PagesOfAllTenantsTest {
 
     private static final String PROBLEM = "the next page would skip the rows of others";
